@@ -1,5 +1,7 @@
 package io.actormesh.it;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType.LaunchOptions;
@@ -139,7 +141,7 @@ final class Browser implements AutoCloseable {
     page.locator("textarea").fill(settings);
     page.locator("button:text-is('Preview changes')").click();
     page.locator("button:text-is('Apply')").click();
-    page.getByText("is active on").waitFor();
+    assertThat(page.getByText("is active on")).isVisible();
   }
 
   /** Saves a screenshot of the whole page under {@code target} for manual review. */

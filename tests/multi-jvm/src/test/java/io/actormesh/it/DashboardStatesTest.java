@@ -103,7 +103,7 @@ class DashboardStatesTest {
       screenshots(page, "failing-keys");
 
       click(page, "Pause");
-      page.getByText("Paused on all nodes.").waitFor();
+      assertThat(page.getByText("Paused on all nodes.")).isVisible();
       assertThat(page.locator("tbody .state")).hasText(new String[] {"paused", "paused"});
       assertThat(page.locator("[data-row=p-1] [data-name='Next attempt']")).hasText("none");
       assertThat(page.locator("button:has-text('Retry')")).hasCount(0);
@@ -156,7 +156,7 @@ class DashboardStatesTest {
   void actionFailsIfTheStepOrEventOnThePageHasEnded() {
     try (Page instance = open("workflows/orders/o-2");
         Page keys = open("consumers/orders.workflow-steps")) {
-      keys.locator("[data-row=o-2] button").waitFor();
+      assertThat(keys.locator("[data-row=o-2] button")).isVisible();
       click(instance, "Cancel instance");
       post(instance, "workflows/orders/resolve?id=o-2&step=charge&outcome=succeeded");
 

@@ -1,5 +1,6 @@
 package io.actormesh.it;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -97,7 +98,7 @@ class ProxiesTest {
     try (Browser browser = Browser.open();
         Page page = browser.window(1280, ColorScheme.LIGHT)) {
       page.navigate(uri("/mesh-a/").toString());
-      page.locator(".totals").waitFor();
+      assertThat(page.locator(".totals")).isVisible();
       page.locator("tr[data-row=probe] a").click();
       Browser.applyPolicy(page, "deadline = 4 s");
 
