@@ -56,7 +56,9 @@ class OpenIdDiscoveryTest {
   }
 
   private void assertAccepts(Authenticator authenticator, String iss) throws JOSEException {
-    assertThat(authenticator.checkBrowserToken(issuer.ecToken(TokenIssuer.claims().issuer(iss))))
+    assertThat(
+            authenticator.checkBrowserToken(
+                issuer.ecToken(TokenIssuer.claims().issuer(iss)), Runnable::run))
         .isInstanceOf(AuthenticationResult.Identified.class);
   }
 

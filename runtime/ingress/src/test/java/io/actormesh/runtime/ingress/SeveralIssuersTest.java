@@ -65,7 +65,7 @@ class SeveralIssuersTest {
   private static AuthenticationResult check(JWTClaimsSet.Builder claims, ECKey key)
       throws JOSEException {
     return authenticator.checkBrowserToken(
-        TokenIssuer.token(claims, JWSAlgorithm.ES256, "same", new ECDSASigner(key)));
+        TokenIssuer.token(claims, JWSAlgorithm.ES256, "same", new ECDSASigner(key)), Runnable::run);
   }
 
   private static String identity(String issuer, ECKey key) throws JOSEException {

@@ -35,7 +35,7 @@ class TokenTypesTest {
   }
 
   private static String outcome(Authenticator authenticator, SignedJWT token) {
-    return authenticator.checkBrowserToken(token.serialize())
+    return authenticator.checkBrowserToken(token.serialize(), Runnable::run)
             instanceof AuthenticationResult.Rejected rejected
         ? rejected.reason().label()
         : "accepted";

@@ -9,8 +9,8 @@ import java.lang.management.ManagementFactory;
 /**
  * The resource limits of a JVM, and the share of them that each budget of a node receives.
  *
- * <p>The heap shares add up to three quarters of the heap. That total is reached only if clients
- * exhaust all budgets at the same time.
+ * <p>The heap shares add up to about three quarters of the heap. That total is reached only if
+ * clients exhaust all budgets at the same time.
  *
  * @param heap the maximum heap size in bytes
  * @param direct the maximum direct memory in bytes
@@ -83,6 +83,11 @@ public record ResourceLimits(long heap, long direct, long descriptors) {
   /** Returns the budget for request bodies and the messages decoded from them. */
   public long requestBodies() {
     return heap / 4;
+  }
+
+  /** Returns the maximum size of the ingress's cache of verified tokens. */
+  public long tokenCache() {
+    return heap / 32;
   }
 
   /** Returns the budget for unprocessed input and unsent output of ingress connections. */

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.auth;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The result of authenticating a request. */
@@ -21,11 +22,15 @@ public sealed interface AuthenticationResult {
   /** The credentials were rejected. */
   record Rejected(CredentialRejection reason) implements AuthenticationResult {}
 
-  /**
-   * The result is pending until the issuer's signing keys have been reloaded. The stage never
-   * completes exceptionally.
-   */
+  /** The credentials are being checked. The stage's result is never pending. */
   record Pending(CompletionStage<AuthenticationResult> result) implements AuthenticationResult {}
+
+  /** Returns a stage with the final result. */
+  default CompletionStage<AuthenticationResult> resolved() {
+    return this instanceof Pending pending
+        ? pending.result()
+        : CompletableFuture.completedFuture(this);
+  }
 
   /** The result for a request without credentials. */
   AuthenticationResult ANONYMOUS = new Identified(AuthenticatedCaller.ANONYMOUS);

@@ -11,6 +11,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.config.JwtIssuer;
+import io.actormesh.runtime.memory.ResourceLimits;
 import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -88,8 +89,12 @@ public final class Authenticator {
       for (JwtIssuer issuer : jwt.issuers()) {
         signingKeys.add(new SigningKeys(jwt, issuer, clock, Timers.system(), blocking));
       }
+      long cacheBytes = ResourceLimits.ofJvm().tokenCache();
       return new Authenticator(
-          settings, keys, new JwtVerifier(jwt, signingKeys, clock, ticker), signingKeys);
+          settings,
+          keys,
+          new JwtVerifier(jwt, signingKeys, cacheBytes, clock, ticker),
+          signingKeys);
     } catch (IOException e) {
       throw new UncheckedIOException(
           "Failed to read actormesh.ingress.auth.api-keys.file: " + e.getMessage(), e);
@@ -203,6 +208,9 @@ public final class Authenticator {
     for (SigningKeys keys : signingKeys) {
       var unused = keys.refresh();
     }
+    if (tokens != null) {
+      tokens.trimCache();
+    }
   }
 
   /**
@@ -261,8 +269,10 @@ public final class Authenticator {
 
   /**
    * Authenticates the given credentials. Credentials for a scheme that is not enabled are ignored.
+   *
+   * @param executor verifies a token that is not cached
    */
-  public AuthenticationResult check(RequestCredentials credentials) {
+  public AuthenticationResult check(RequestCredentials credentials, Executor executor) {
     String key = apiKeys == null ? null : credentials.apiKey();
     String authorization = tokens == null ? null : credentials.authorization();
     if (key == null && authorization == null) {
@@ -274,17 +284,17 @@ public final class Authenticator {
     if (key != null) {
       return checkApiKey(key);
     }
-    return checkToken(authorization == null ? "" : authorization);
+    return checkToken(authorization == null ? "" : authorization, executor);
   }
 
   /**
    * Authenticates a credential from a browser's cookie, query parameter or WebSocket subprotocol. A
    * value with two dots is treated as a JWT, and any other value as an API key.
    */
-  public AuthenticationResult checkBrowserToken(String value) {
+  public AuthenticationResult checkBrowserToken(String value, Executor executor) {
     boolean jwt = value.chars().filter(c -> c == '.').count() == 2;
     return apiKeys == null || (tokens != null && jwt)
-        ? checkToken(tokenPrefix + value)
+        ? checkToken(tokenPrefix + value, executor)
         : checkApiKey(value);
   }
 
@@ -296,12 +306,12 @@ public final class Authenticator {
         : new AuthenticationResult.Identified(caller);
   }
 
-  private AuthenticationResult checkToken(String authorization) {
+  private AuthenticationResult checkToken(String authorization, Executor executor) {
     int length = tokenPrefix.length();
     if (tokens == null || !authorization.regionMatches(true, 0, tokenPrefix, 0, length)) {
       return AuthenticationResult.rejected(CredentialRejection.MALFORMED);
     }
-    AuthenticationResult result = tokens.check(authorization.substring(length).strip());
+    AuthenticationResult result = tokens.check(authorization.substring(length).strip(), executor);
     return result instanceof AuthenticationResult.Pending pending
         ? new AuthenticationResult.Pending(pending.result().thenApply(this::rejectIfApiKeyIdentity))
         : rejectIfApiKeyIdentity(result);

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
-/** The signing keys of a token issuer. Immutable. */
+/** The signing keys of a token issuer. Immutable, and compared by identity. */
 final class Jwks {
 
   private static final int MIN_RSA_BITS = 2048;

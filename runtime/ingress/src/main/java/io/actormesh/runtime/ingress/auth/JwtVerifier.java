@@ -10,6 +10,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.IngressSecurity.Jwt;
 import io.actormesh.runtime.config.JwtIssuer;
 import io.actormesh.runtime.time.LogThrottle;
+import java.nio.ByteBuffer;
 import java.text.ParseException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +51,7 @@ final class JwtVerifier {
   private final Jwt settings;
   private final List<SigningKeys> issuers;
   private final InstantSource clock;
+  private final TokenCache cache;
 
   /**
    * Whether a token has had the roles claim, after which its absence means that a user has no
@@ -55,7 +59,13 @@ final class JwtVerifier {
    */
   private volatile boolean rolesSeen;
 
-  JwtVerifier(Jwt settings, List<SigningKeys> issuers, InstantSource clock, Ticker ticker) {
+  JwtVerifier(
+      Jwt settings,
+      List<SigningKeys> issuers,
+      long cacheBytes,
+      InstantSource clock,
+      Ticker ticker) {
+    this.cache = new TokenCache(cacheBytes, clock);
     this.ticker = ticker;
     this.issuerLog = LogThrottle.oncePerMinute(ticker.nowNanos());
     this.audienceLog = LogThrottle.oncePerMinute(ticker.nowNanos());
@@ -68,10 +78,40 @@ final class JwtVerifier {
     this.clock = clock;
   }
 
-  AuthenticationResult check(String text) {
+  /**
+   * Authenticates a token. The calling thread only looks it up in the cache.
+   *
+   * @param executor parses and verifies a token that is not cached
+   */
+  AuthenticationResult check(String text, Executor executor) {
     if (text.length() > settings.maxToken()) {
       return AuthenticationResult.rejected(CredentialRejection.TOO_LONG);
     }
+    ByteBuffer key = TokenCache.keyOf(text);
+    AuthenticationResult cached = cache.find(key);
+    if (cached != null) {
+      return cached;
+    }
+    CompletableFuture<AuthenticationResult> verified =
+        CompletableFuture.supplyAsync(
+            () -> {
+              // An earlier request may have had the same token while this one was queued.
+              AuthenticationResult earlier = cache.find(key);
+              return earlier == null ? checkUncached(text, executor) : earlier;
+            },
+            executor);
+    AuthenticationResult immediate = verified.getNow(null);
+    return immediate != null
+        ? immediate
+        : new AuthenticationResult.Pending(verified.thenCompose(AuthenticationResult::resolved));
+  }
+
+  /** Frees the cache entries that are no longer valid. */
+  void trimCache() {
+    cache.removeInvalid();
+  }
+
+  private AuthenticationResult checkUncached(String text, Executor executor) {
     SignedJWT token;
     try {
       token = SignedJWT.parse(text);
@@ -87,7 +127,7 @@ final class JwtVerifier {
               : CredentialRejection.ALGORITHM);
     }
     if (issuers.size() == 1) {
-      return check(token, issuers.get(0));
+      return check(token, issuers.get(0), executor);
     }
     String claimed;
     try {
@@ -98,7 +138,7 @@ final class JwtVerifier {
     // The unverified claim only selects the keys, so no key verifies another issuer's token.
     for (SigningKeys keys : issuers) {
       if (keys.issuer().accepts(claimed)) {
-        return check(token, keys);
+        return check(token, keys, executor);
       }
     }
     return AuthenticationResult.rejected(wrongIssuer(claimed));
@@ -111,16 +151,17 @@ final class JwtVerifier {
     return CredentialRejection.ISSUER;
   }
 
-  private AuthenticationResult check(SignedJWT token, SigningKeys keys) {
+  private AuthenticationResult check(SignedJWT token, SigningKeys keys, Executor executor) {
     Jwks keySet = keys.current();
     if (keySet != null && keySet.hasKeyFor(token.getHeader())) {
-      return verify(token, keys.issuer(), keySet);
+      return verify(token, keys, keySet);
     }
     if (settings.hasSecret() || (keySet != null && isForeignOrExpired(token, keys.issuer()))) {
       return AuthenticationResult.rejected(CredentialRejection.UNKNOWN_SIGNER);
     }
     return new AuthenticationResult.Pending(
-        keys.refreshFor(token).thenApply(conclusive -> checkAfterRefresh(token, keys, conclusive)));
+        keys.refreshFor(token)
+            .thenApplyAsync(conclusive -> checkAfterRefresh(token, keys, conclusive), executor));
   }
 
   private static boolean declaresOtherType(SignedJWT token) {
@@ -147,23 +188,32 @@ final class JwtVerifier {
 
   private AuthenticationResult checkAfterRefresh(
       SignedJWT token, SigningKeys keys, boolean conclusive) {
+    AuthenticationResult earlier = cache.find(TokenCache.keyOf(token.getParsedString()));
+    if (earlier != null) {
+      return earlier;
+    }
     Jwks keySet = keys.current();
     if (keySet != null && keySet.hasKeyFor(token.getHeader())) {
-      return verify(token, keys.issuer(), keySet);
+      return verify(token, keys, keySet);
     }
     return AuthenticationResult.rejected(
         conclusive ? CredentialRejection.UNKNOWN_SIGNER : CredentialRejection.KEYS_UNAVAILABLE);
   }
 
-  private AuthenticationResult verify(SignedJWT token, JwtIssuer issuer, Jwks keySet) {
+  private AuthenticationResult verify(SignedJWT token, SigningKeys keys, Jwks keySet) {
     if (!keySet.verifies(token)) {
       return AuthenticationResult.rejected(CredentialRejection.SIGNATURE);
     }
     try {
       CredentialRejection rejection = validateType(token.getHeader(), token.getJWTClaimsSet());
-      return rejection != null
-          ? AuthenticationResult.rejected(rejection)
-          : authenticate(issuer, token.getJWTClaimsSet());
+      AuthenticationResult result =
+          rejection != null
+              ? AuthenticationResult.rejected(rejection)
+              : authenticate(keys.issuer(), token.getJWTClaimsSet());
+      if (result instanceof AuthenticationResult.Identified accepted) {
+        cache.add(token, accepted, keys, keySet);
+      }
+      return result;
     } catch (ParseException | RuntimeException | StackOverflowError e) {
       return AuthenticationResult.rejected(CredentialRejection.MALFORMED);
     }

@@ -170,10 +170,14 @@ final class SigningKeys {
     try {
       Jwks previous = current;
       Jwks downloaded = Jwks.of(retriever.download(), settings.algorithms());
-      if (previous != null && !downloaded.retainsKeysOf(previous)) {
+      boolean retained = previous != null && downloaded.retainsKeysOf(previous);
+      if (previous != null && !retained) {
         superseded = previous;
       }
-      current = downloaded;
+      // A new set invalidates the cached tokens, and any client can cause a download.
+      if (previous == null || !retained || !previous.retainsKeysOf(downloaded)) {
+        current = downloaded;
+      }
       lastSuccess = number;
       if (failure != null) {
         LOG.info("The key set at {} is available again", location);

@@ -23,6 +23,7 @@ final class IngressAuthorization {
   private final @Nullable Authenticator authenticator;
   private final ActorSystem<?> system;
   private volatile @Nullable Cancellable refreshTask;
+  private @Nullable TokenVerifications verifications;
 
   private IngressAuthorization(ActorSystem<?> system, @Nullable Authenticator authenticator) {
 
@@ -42,14 +43,19 @@ final class IngressAuthorization {
   }
 
   /** Returns the authorizer, or null if authentication and access control are disabled. */
-  @Nullable RequestAuthorizer authorizer(IngressContext context) {
+  synchronized @Nullable RequestAuthorizer authorizer(IngressContext context, long maxInFlight) {
     IngressSecurity security = context.settings().security();
     if (!security.hasAccessControl()) {
       return null;
     }
+    if (verifications == null) {
+      verifications = new TokenVerifications(maxInFlight);
+    }
     // A reload can add the first rule. It cannot add keys, so that authenticator needs no refresh.
     return new RequestAuthorizer(
-        authenticator == null ? open(system, security, context.wiring()) : authenticator, context);
+        authenticator == null ? open(system, security, context.wiring()) : authenticator,
+        verifications,
+        context);
   }
 
   /**

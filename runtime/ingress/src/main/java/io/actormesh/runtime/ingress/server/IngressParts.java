@@ -172,7 +172,7 @@ final class IngressParts {
     return new IngressHandler(
         context,
         routeTable(context, all, application, handlers),
-        authorization.authorizer(context));
+        authorization.authorizer(context, limit));
   }
 
   /** Returns the server for the cleartext port that redirects to HTTPS. */

@@ -15,6 +15,7 @@ import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressRoute;
+import io.actormesh.runtime.ingress.request.RequestCompletion;
 import io.actormesh.runtime.ingress.request.RequestExchange;
 import io.actormesh.runtime.time.Timers;
 import java.net.http.HttpHeaders;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +51,13 @@ final class RequestAuthorizer {
   private final @Nullable ApplicationAuthenticator application;
   private final BrowserTokens browserTokens;
   private final IngressObserver observer;
+  private final TokenVerifications verifications;
+  private final RequestCompletion completion;
 
-  RequestAuthorizer(Authenticator authenticator, IngressContext context) {
+  RequestAuthorizer(
+      Authenticator authenticator, TokenVerifications verifications, IngressContext context) {
+    this.verifications = verifications;
+    this.completion = context.completion;
     this.rules = context.accessRules();
     this.browserTokens = new BrowserTokens(context.settings().security());
     this.authenticator = authenticator;
@@ -77,46 +84,51 @@ final class RequestAuthorizer {
     if (applicable == null) {
       return null;
     }
+    TokenVerifications.Ticket ticket = verifications.new Ticket(exchange, completion);
     AuthenticationResult result =
-        application == null ? authenticate(exchange) : authenticate(exchange, application);
+        application == null
+            ? authenticate(exchange, ticket)
+            : authenticate(exchange, application, ticket);
     if (result instanceof AuthenticationResult.Pending pending) {
       return pending
           .result()
           .thenAcceptAsync(
-              resolved -> handleResult(exchange, applicable, resolved), exchange.client().loop());
+              resolved -> {
+                handleResult(exchange, applicable, resolved);
+                ticket.leave();
+              },
+              exchange.client().loop());
     }
     handleResult(exchange, applicable, result);
+    ticket.leave();
     return null;
   }
 
-  private AuthenticationResult authenticate(RequestExchange exchange) {
-    AuthenticationResult byHeaders = authenticator.check(extractCredentials(exchange));
+  private AuthenticationResult authenticate(RequestExchange exchange, Executor executor) {
+    AuthenticationResult byHeaders = authenticator.check(extractCredentials(exchange), executor);
     return exchange.route.isBrowserStream() && byHeaders.equals(AuthenticationResult.ANONYMOUS)
-        ? browserTokens.find(exchange).map(authenticator::checkBrowserToken).orElse(byHeaders)
+        ? browserTokens
+            .find(exchange)
+            .map(token -> authenticator.checkBrowserToken(token, executor))
+            .orElse(byHeaders)
         : byHeaders;
   }
 
   private AuthenticationResult authenticate(
-      RequestExchange exchange, ApplicationAuthenticator first) {
+      RequestExchange exchange, ApplicationAuthenticator first, Executor executor) {
     return new AuthenticationResult.Pending(
         first
             .check(headersForApplication(exchange), exchange.head.requestId())
             .thenCompose(
                 own -> {
                   if (own.equals(AuthenticationResult.ANONYMOUS)) {
-                    return resolve(authenticate(exchange));
+                    return authenticate(exchange, executor).resolved();
                   }
                   if (own instanceof AuthenticationResult.Identified) {
                     exchange.identifiedByApplication = true;
                   }
-                  return resolve(authenticator.rejectIfApiKeyIdentity(own));
+                  return authenticator.rejectIfApiKeyIdentity(own).resolved();
                 }));
-  }
-
-  private static CompletionStage<AuthenticationResult> resolve(AuthenticationResult result) {
-    return result instanceof AuthenticationResult.Pending pending
-        ? pending.result()
-        : CompletableFuture.completedFuture(result);
   }
 
   /** Returns a number that changes when API keys or signing keys may have been revoked. */
@@ -129,7 +141,8 @@ final class RequestAuthorizer {
   }
 
   /**
-   * Authorizes the request of an open stream again, with the current keys and access rules.
+   * Authorizes the request of an open stream again, with the current keys and access rules. A token
+   * is verified on the calling thread, which must not be an event loop.
    *
    * @param route the stream's route in the current route table
    * @param callApplication whether to call the application's authenticator. If false, its earlier
@@ -145,17 +158,17 @@ final class RequestAuthorizer {
     AuthenticatedCaller before = exchange.effectiveCaller();
     AuthenticationResult result;
     if (application != null && callApplication) {
-      result = authenticate(exchange, application);
+      result = authenticate(exchange, application, Runnable::run);
     } else if (exchange.identifiedByApplication) {
       result = new AuthenticationResult.Identified(before);
     } else {
-      result = authenticate(exchange);
+      result = authenticate(exchange, Runnable::run);
       if (result instanceof AuthenticationResult.Pending) {
         // The key has verified this token before, so the issuer has withdrawn it since.
         result = AuthenticationResult.rejected(CredentialRejection.UNKNOWN_SIGNER);
       }
     }
-    return resolve(result).thenApply(now -> denial(exchange, applicable, before, now));
+    return result.resolved().thenApply(now -> denial(exchange, applicable, before, now));
   }
 
   private Optional<ProblemDetails> denial(

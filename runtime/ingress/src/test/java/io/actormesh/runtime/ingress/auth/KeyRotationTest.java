@@ -57,7 +57,7 @@ class KeyRotationTest {
             .jwt()
             .orElseThrow();
     keys = new SigningKeys(settings, settings.issuers().get(0), CLOCK, time, inFlight::add);
-    verifier = new JwtVerifier(settings, List.of(keys), CLOCK, time);
+    verifier = new JwtVerifier(settings, List.of(keys), 1 << 20, CLOCK, time);
   }
 
   @BeforeEach
@@ -90,10 +90,10 @@ class KeyRotationTest {
   }
 
   private CompletableFuture<String> send(String token) {
-    AuthenticationResult result = verifier.check(token);
-    return (result instanceof AuthenticationResult.Pending pending
-            ? pending.result().toCompletableFuture()
-            : CompletableFuture.completedFuture(result))
+    return verifier
+        .check(token, Runnable::run)
+        .resolved()
+        .toCompletableFuture()
         .thenApply(
             end ->
                 end instanceof AuthenticationResult.Rejected no ? no.reason().label() : "accepted");
