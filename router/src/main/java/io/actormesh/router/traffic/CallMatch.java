@@ -54,18 +54,20 @@ public final class CallMatch {
     this.acceptedValues = new Set<?>[attributes.length];
     for (int i = 0; i < acceptedValues.length; i++) {
       Set<String> accepted = this.values.getOrDefault(attributes[i], Set.of());
-      acceptedValues[i] =
-          attributes[i].kind() == CallAttribute.Kind.HEADER ? headerForms(accepted) : accepted;
+      acceptedValues[i] = forms(attributes[i], accepted);
     }
     this.groups = Set.copyOf(groups);
     this.callerGroups = this.groups.toArray(String[]::new);
   }
 
   /**
-   * Returns the forms in which a call can carry the given header values. HTTP headers are decoded
-   * as ISO-8859-1 although most clients send UTF-8, and either form may be replaced by its digest.
+   * Returns the forms in which a call can carry the given values. HTTP headers are decoded as
+   * ISO-8859-1 although most clients send UTF-8, and either form may be replaced by its digest.
    */
-  private static Set<String> headerForms(Set<String> values) {
+  static Set<String> forms(CallAttribute attribute, Set<String> values) {
+    if (attribute.kind() != CallAttribute.Kind.HEADER) {
+      return values;
+    }
     return values.stream()
         .flatMap(value -> Stream.of(value, new String(value.getBytes(UTF_8), ISO_8859_1)))
         .flatMap(value -> Stream.of(value, HeaderDigest.of(value)))
@@ -138,7 +140,7 @@ public final class CallMatch {
     return groups.isEmpty() ? values.toString() : values + " from " + groups;
   }
 
-  private static String stringValue(@Nullable Object value) {
+  static String stringValue(@Nullable Object value) {
     if (value instanceof String text) {
       return text;
     }

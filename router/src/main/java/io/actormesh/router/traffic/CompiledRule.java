@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** A traffic rule with its groups resolved to pickers. */
 final class CompiledRule {
 
-  private final CallMatch when;
+  final CallMatch when;
   final String description;
   private final WeightedSplit split;
   private final Group[] groups;

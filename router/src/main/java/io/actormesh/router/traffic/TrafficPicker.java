@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +22,12 @@ import org.jspecify.annotations.Nullable;
 public final class TrafficPicker implements Picker {
 
   private final CompiledRule[] compiledRules;
+  private final CallMatchIndex index;
   private final Picker defaultPicker;
 
   private TrafficPicker(List<CompiledRule> compiledRules, Picker defaultPicker) {
     this.compiledRules = compiledRules.toArray(CompiledRule[]::new);
+    this.index = new CallMatchIndex(compiledRules, rule -> rule.when, rule -> Set.of());
     this.defaultPicker = defaultPicker;
   }
 
@@ -152,9 +155,9 @@ public final class TrafficPicker implements Picker {
   }
 
   private @Nullable CompiledRule findRule(RoutedCall call) {
-    for (CompiledRule candidate : compiledRules) {
-      if (candidate.appliesTo(call)) {
-        return candidate;
+    for (int i = -1; (i = index.next(i + 1, call, null, List.of())) != CallMatchIndex.END; ) {
+      if (compiledRules[i].appliesTo(call)) {
+        return compiledRules[i];
       }
     }
     return null;

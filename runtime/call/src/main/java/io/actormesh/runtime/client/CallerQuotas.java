@@ -1,5 +1,6 @@
 package io.actormesh.runtime.client;
 
+import io.actormesh.router.traffic.CallMatchIndex;
 import io.actormesh.runtime.limit.LimitedCall;
 import io.actormesh.runtime.policy.QuotaRule;
 import io.actormesh.runtime.policy.ServicePolicy.Throttle;
@@ -52,7 +53,11 @@ final class CallerQuotas {
     }
   }
 
-  private record Limits(List<QuotaRule> rules, List<Limit> all) {}
+  private record Limits(List<QuotaRule> rules, List<Limit> all, CallMatchIndex index) {
+    Limits(List<QuotaRule> rules, List<Limit> all) {
+      this(rules, all, new CallMatchIndex(rules, QuotaRule::when, QuotaRule::routes));
+    }
+  }
 
   /**
    * Returns null if all matching quotas admit the call. Otherwise returns the rejection and refunds
@@ -63,22 +68,23 @@ final class CallerQuotas {
     if (rules.isEmpty()) {
       return null;
     }
-    List<Limit> limits = limits(rules);
-    for (int i = 0; i < limits.size(); i++) {
-      Limit limit = limits.get(i);
+    Limits limits = limits(rules);
+    for (int i = -1; (i = call.nextCandidate(limits.index, i + 1)) != CallMatchIndex.END; ) {
+      Limit limit = limits.all.get(i);
       if (limit.rule.matches(call, call.route(), call.operationRoutes())
           && limit.quota.tryAcquire(limit.key(call), Work.ONE, call.admittedNanos())
               instanceof Refused rejection
           && CallerLimits.recordRejection(limit.stats, call, settings)) {
-        refund(call, limits.subList(0, i));
+        refund(call, limits, i);
         return rejection;
       }
     }
     return null;
   }
 
-  private static void refund(LimitedCall call, List<Limit> acquired) {
-    for (Limit limit : acquired) {
+  private static void refund(LimitedCall call, Limits limits, int acquiredCount) {
+    for (int i = -1; (i = call.nextCandidate(limits.index, i + 1)) < acquiredCount; ) {
+      Limit limit = limits.all.get(i);
       if (limit.rule.matches(call, call.route(), call.operationRoutes())) {
         limit.quota.refund(limit.key(call), Work.ONE, call.admittedNanos());
       }
@@ -87,13 +93,13 @@ final class CallerQuotas {
 
   /** Returns the statistics of the quotas in the format used for all other limits. */
   Stream<LimitSnapshot> limitStats() {
-    return limits(throttle.get().quotas()).stream()
+    return limits(throttle.get().quotas()).all.stream()
         .map(limit -> limit.stats.snapshot(limit.quota.limit().permits(), 0));
   }
 
   /** Returns this node's share and usage of each quota in the current policy. */
   List<QuotaSnapshot> quotaStats() {
-    return limits(throttle.get().quotas()).stream().map(this::toQuotaStats).toList();
+    return limits(throttle.get().quotas()).all.stream().map(this::toQuotaStats).toList();
   }
 
   private QuotaSnapshot toQuotaStats(Limit limit) {
@@ -117,13 +123,13 @@ final class CallerQuotas {
 
   // A policy always returns the same list instance, so a cheap identity check is sufficient.
   @SuppressWarnings("ReferenceEquality")
-  private List<Limit> limits(List<QuotaRule> rules) {
+  private Limits limits(List<QuotaRule> rules) {
     Limits current = cached;
     if (current.rules != rules) {
       current = createLimits(rules);
       cached = current;
     }
-    return current.all;
+    return current;
   }
 
   private Limit limit(QuotaRule rule) {

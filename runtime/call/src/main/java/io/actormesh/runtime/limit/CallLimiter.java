@@ -1,5 +1,6 @@
 package io.actormesh.runtime.limit;
 
+import io.actormesh.router.traffic.CallMatchIndex;
 import io.actormesh.runtime.policy.CallLimit;
 import io.actormesh.runtime.telemetry.LimitSnapshot;
 import io.actormesh.throttle.Decision.Refused;
@@ -7,6 +8,7 @@ import io.actormesh.throttle.Limiter.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,7 @@ public final class CallLimiter {
   private final CallLimit.At at;
   private final long startNanos;
   private final Map<LimitStatus.Id, LimitStatus> statuses = new ConcurrentHashMap<>();
-  private volatile State state = new State(List.of(), new LimitStatus[0]);
+  private volatile State state;
 
   /**
    * Creates a limiter with no calls in flight.
@@ -33,12 +35,24 @@ public final class CallLimiter {
   public CallLimiter(CallLimit.At at, long nowNanos) {
     this.at = at;
     this.startNanos = nowNanos;
+    this.state = newState(List.of(), this::statusOf);
   }
 
-  /** The limits of a policy and the status of each limit. */
-  // The record is never compared, and an array is faster than a list.
-  @SuppressWarnings("ArrayRecordComponent")
-  private record State(List<CallLimit> limits, LimitStatus[] statuses) {}
+  /**
+   * The limits of a policy.
+   *
+   * @param own the limits for this side, to whose positions the statuses and the index refer
+   */
+  private record State(
+      List<CallLimit> limits,
+      List<CallLimit> own,
+      List<LimitStatus> statuses,
+      CallMatchIndex index) {}
+
+  /** Returns whether any of a policy's limits is enforced on this side. */
+  public boolean enforcesAny(List<CallLimit> limits) {
+    return !limits.isEmpty() && !stateFor(limits).own.isEmpty();
+  }
 
   /**
    * Acquires a permit from each limit that matches a call. Returns {@code null} if the call is
@@ -51,13 +65,13 @@ public final class CallLimiter {
     if (limits.isEmpty()) {
       return null;
     }
-    LimitStatus[] current = statusesFor(limits);
-    for (int i = 0; i < current.length; i++) {
-      CallLimit limit = limits.get(i);
+    State current = stateFor(limits);
+    for (int i = -1; (i = call.nextCandidate(current.index, i + 1)) != CallMatchIndex.END; ) {
+      CallLimit limit = current.own.get(i);
       if (appliesTo(limit, call)) {
-        Refused rejection = current[i].enter(call, limit, shadow);
+        Refused rejection = current.statuses.get(i).enter(call, limit, shadow);
         if (rejection != null) {
-          leave(call, limits, i, Outcome.UNUSED, call.admittedNanos());
+          leave(call, current, i, Outcome.UNUSED, call.admittedNanos());
           return rejection;
         }
       }
@@ -65,8 +79,8 @@ public final class CallLimiter {
     return null;
   }
 
-  private boolean appliesTo(CallLimit limit, LimitedCall call) {
-    return limit.at() == at && limit.matches(call, call.route(), call.operationRoutes());
+  private static boolean appliesTo(CallLimit limit, LimitedCall call) {
+    return limit.matches(call, call.route(), call.operationRoutes());
   }
 
   /**
@@ -75,20 +89,20 @@ public final class CallLimiter {
    */
   public void leave(LimitedCall call, List<CallLimit> limits, Outcome outcome, long nowNanos) {
     if (!limits.isEmpty()) {
-      leave(call, limits, limits.size(), outcome, nowNanos);
+      State current = state;
+      State entered = isCurrent(current, limits) ? current : newState(limits, this::statusOf);
+      leave(call, entered, entered.own.size(), outcome, nowNanos);
     }
   }
 
-  private void leave(
-      LimitedCall call, List<CallLimit> limits, int acquiredCount, Outcome outcome, long nowNanos) {
-    State current = state;
-    for (int i = 0; i < acquiredCount; i++) {
-      CallLimit limit = limits.get(i);
+  private static void leave(
+      LimitedCall call, State entered, int acquiredCount, Outcome outcome, long nowNanos) {
+    for (int i = -1; (i = call.nextCandidate(entered.index, i + 1)) < acquiredCount; ) {
+      CallLimit limit = entered.own.get(i);
       boolean mustRelease =
           outcome == Outcome.UNUSED || limit.most() instanceof CallLimit.Most.InFlight;
       if (mustRelease && appliesTo(limit, call)) {
-        LimitStatus status = isCurrent(current, limits) ? current.statuses[i] : statusOf(limit);
-        status.leave(call, limit, outcome, nowNanos);
+        entered.statuses.get(i).leave(call, limit, outcome, nowNanos);
       }
     }
   }
@@ -100,14 +114,19 @@ public final class CallLimiter {
         .map(limit -> statusOf(limit).snapshot(limit));
   }
 
-  private LimitStatus[] statusesFor(List<CallLimit> limits) {
+  private State stateFor(List<CallLimit> limits) {
     State current = state;
     if (!isCurrent(current, limits)) {
-      current =
-          new State(limits, limits.stream().map(this::updateStatus).toArray(LimitStatus[]::new));
+      current = newState(limits, this::updateStatus);
       state = current;
     }
-    return current.statuses;
+    return current;
+  }
+
+  private State newState(List<CallLimit> limits, Function<CallLimit, LimitStatus> status) {
+    List<CallLimit> own = limits.stream().filter(limit -> limit.at() == at).toList();
+    var index = new CallMatchIndex(own, CallLimit::when, CallLimit::routes);
+    return new State(limits, own, own.stream().map(status).toList(), index);
   }
 
   // A policy always returns the same list instance, so a cheap identity check is sufficient.

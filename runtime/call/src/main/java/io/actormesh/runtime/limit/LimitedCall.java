@@ -1,6 +1,7 @@
 package io.actormesh.runtime.limit;
 
 import io.actormesh.router.RoutedCall;
+import io.actormesh.router.traffic.CallMatchIndex;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.throttle.Work;
 import java.util.List;
@@ -27,6 +28,11 @@ public interface LimitedCall extends RoutedCall, Work {
   /** Returns all routes that the call's operation has on this node's ingress. */
   default List<String> operationRoutes() {
     return List.of();
+  }
+
+  /** Returns the position of the next rule that may match this call; see {@link CallMatchIndex}. */
+  default int nextCandidate(CallMatchIndex rules, int from) {
+    return rules.next(from, this, route(), operationRoutes());
   }
 
   /** Returns the time at which the call was admitted, in nanoseconds. */

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces the call limits that a service's policy applies on the serving node. Caller-side limits
- * are ignored, because the calling node has already enforced them. If there are no server-side
- * limits, the only cost is a scan of the configured limits. This class is thread-safe.
+ * are ignored, because the calling node has already enforced them. This class is thread-safe.
  */
 public final class ServedLimits {
 
@@ -35,7 +34,7 @@ public final class ServedLimits {
    */
   @Nullable Refusal tryAcquire(HostedCall<?> call, Throttle throttle, long nowNanos) {
     List<CallLimit> limits = throttle.limits();
-    if (!hasServerSideLimit(limits) || call.isBookkeeping()) {
+    if (!limiter.enforcesAny(limits) || call.isBookkeeping()) {
       return null;
     }
     InboundCall inbound = call.inbound();
@@ -48,15 +47,6 @@ public final class ServedLimits {
     }
     call.limitedCall(limitedCall);
     return null;
-  }
-
-  private static boolean hasServerSideLimit(List<CallLimit> limits) {
-    for (int i = 0; i < limits.size(); i++) {
-      if (limits.get(i).at() == CallLimit.At.SERVICE) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private boolean isCallerInGroup(InboundCall call, String group) {
