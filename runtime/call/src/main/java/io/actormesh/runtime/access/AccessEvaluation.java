@@ -1,14 +1,15 @@
 package io.actormesh.runtime.access;
 
 import io.actormesh.membership.tls.PeerIdentity;
-import io.actormesh.runtime.access.CallerDecision.Step;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.policy.AccessPolicy;
 import io.actormesh.runtime.policy.CallerPattern;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Evaluates the access rules of a policy for a caller. */
 final class AccessEvaluation {
@@ -19,6 +20,7 @@ final class AccessEvaluation {
   private final String operation;
   private final AccessPolicy policy;
   private final OperationRules rules;
+  private final IdentityIndex identities;
 
   AccessEvaluation(AccessGate gate, AccessTarget target, AccessPolicy policy) {
     this.gate = gate;
@@ -27,6 +29,7 @@ final class AccessEvaluation {
     this.operation = target.operation();
     this.policy = policy;
     this.rules = new OperationRules(target, policy, gate.secured());
+    this.identities = new IdentityIndex(rules.rules());
   }
 
   /**
@@ -42,28 +45,33 @@ final class AccessEvaluation {
         callerLabel + " is not allowed to call " + service + "/" + operation + ": ";
     if (!isCallerAuthorized(node.identity(), caller)) {
       AccessDenial denial = denial(messagePrefix + node.identity().describe() + ".", caller);
-      return new CallerDecision(List.of(new Step(List.of(), denial)));
+      return new CallerDecision(0, denial, identities, position -> denial);
     }
-    List<Step> steps = new ArrayList<>();
+    Map<Integer, AccessDenial> denials = new ConcurrentHashMap<>();
+    IntFunction<@Nullable AccessDenial> denialOfRule =
+        position -> {
+          OperationRules.Rule rule = rules.rules().get(position);
+          return rule.allow()
+              ? null
+              : denials.computeIfAbsent(
+                  position,
+                  any ->
+                      denial(
+                          messagePrefix
+                              + "denied by rule "
+                              + rule.number()
+                              + " of access.rules in the service's policy.",
+                          caller));
+        };
+    int position = 0;
     for (OperationRules.Rule rule : rules.rules()) {
-      boolean matched =
-          rule.callers().stream()
-              .filter(pattern -> !rule.allow() || isNodeNameAuthorized(pattern, node))
-              .filter(pattern -> !rule.allow() || !describesForwarder(pattern, caller))
-              .anyMatch(pattern -> matches(pattern, node, caller, groups));
-      List<CallerPattern> identities =
-          matched
-              ? List.of()
-              : rule.callers().stream().filter(AccessEvaluation::isIdentityPattern).toList();
-      if (matched || !identities.isEmpty()) {
-        String reason =
-            "denied by rule " + rule.number() + " of access.rules in the service's policy.";
-        steps.add(
-            new Step(identities, rule.allow() ? null : denial(messagePrefix + reason, caller)));
+      if (rule.callers().stream()
+          .filter(pattern -> !rule.allow() || isNodeNameAuthorized(pattern, node))
+          .filter(pattern -> !rule.allow() || !describesForwarder(pattern, caller))
+          .anyMatch(pattern -> matches(pattern, node, caller, groups))) {
+        return new CallerDecision(position, denialOfRule.apply(position), identities, denialOfRule);
       }
-      if (matched) {
-        return new CallerDecision(steps);
-      }
+      position++;
     }
     AccessDenial unmatched =
         rules
@@ -71,8 +79,7 @@ final class AccessEvaluation {
             .filter(reason -> !(callerIsNode && admitsTest()))
             .map(reason -> unmatchedDenial(messagePrefix, reason, caller, callerIsNode))
             .orElse(null);
-    steps.add(new Step(List.of(), unmatched));
-    return new CallerDecision(steps);
+    return new CallerDecision(position, unmatched, identities, denialOfRule);
   }
 
   /**
@@ -163,13 +170,6 @@ final class AccessEvaluation {
   private AccessDenial denial(String message, String explanation, String caller) {
     Runnable counter = gate.denials().of(service, operation, caller, policy.dryRun());
     return new AccessDenial(message, explanation, policy.dryRun(), counter);
-  }
-
-  private static boolean isIdentityPattern(CallerPattern pattern) {
-    return switch (pattern.kind()) {
-      case ANONYMOUS, AUTHENTICATED, IDENTITY -> true;
-      default -> false;
-    };
   }
 
   /**

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The access check of one operation. The decision for a caller is computed on its first call and
- * cached. Later calls cost two map lookups and no allocation, and the lookups are skipped if the
- * policy has no restrictions. Thread-safe.
+ * cached. Later calls cost a few map lookups, which are skipped if the policy has no restrictions.
+ * Thread-safe.
  */
 public final class OperationAccess {
 
@@ -31,7 +31,9 @@ public final class OperationAccess {
 
   /** The cached decisions for one policy, by calling node and caller name. */
   private record DecisionCache(
-      AccessPolicy policy, Map<CallingNode, Map<String, CallerDecision>> decisions) {}
+      AccessPolicy policy,
+      AccessEvaluation evaluation,
+      Map<CallingNode, Map<String, CallerDecision>> decisions) {}
 
   OperationAccess(AccessGate gate, AccessTarget target) {
     this.gate = gate;
@@ -112,7 +114,9 @@ public final class OperationAccess {
       AccessPolicy policy, @Nullable CallingNode remoteNode, String caller) {
     DecisionCache current = cache;
     if (current == null || current.policy() != policy) {
-      current = new DecisionCache(policy, new ConcurrentHashMap<>());
+      current =
+          new DecisionCache(
+              policy, new AccessEvaluation(gate, target, policy), new ConcurrentHashMap<>());
       cache = current;
     }
     CallingNode node = remoteNode == null ? gate.self() : remoteNode;
@@ -124,8 +128,7 @@ public final class OperationAccess {
   private CallerDecision computeDecision(DecisionCache current, CallingNode node, String caller) {
     Optional<Predicate<String>> groups = gate.groups().apply(node);
     CallerDecision decision =
-        new AccessEvaluation(gate, target, current.policy())
-            .evaluate(node, caller, groups.orElse(group -> false));
+        current.evaluation().evaluate(node, caller, groups.orElse(group -> false));
     if (groups.isPresent()) {
       Map<CallingNode, Map<String, CallerDecision>> decisions = current.decisions();
       clearIfFull(decisions);
