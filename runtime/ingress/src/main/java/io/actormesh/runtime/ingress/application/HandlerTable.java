@@ -1,6 +1,9 @@
 package io.actormesh.runtime.ingress.application;
 
+import io.actormesh.runtime.ingress.auth.GlobIndex;
+import io.actormesh.runtime.ingress.route.HandlerRoute;
 import io.actormesh.runtime.ingress.route.PathText;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +23,9 @@ public final class HandlerTable {
    */
   private final List<PlainHandler> handlers;
 
+  /** The positions of the handlers by the paths that they may match. */
+  private final GlobIndex<Integer> positions = new GlobIndex<>();
+
   public HandlerTable(List<PlainHandler> declared) {
     this.handlers =
         declared.stream()
@@ -27,6 +33,12 @@ public final class HandlerTable {
                 Comparator.comparing(PlainHandler::route)
                     .thenComparing(handler -> !handler.route().method().equals("HEAD")))
             .toList();
+    for (int position = 0; position < handlers.size(); position++) {
+      HandlerRoute route = handlers.get(position).route();
+      String shape = route.template().segments().isEmpty() ? "" : route.template().shape();
+      positions.add(shape, position);
+      positions.add(shape + (route.rest() == null ? "/" : "/*"), position);
+    }
   }
 
   public List<String> labels() {
@@ -36,7 +48,7 @@ public final class HandlerTable {
   /** Returns the most specific match, or null. A handler for GET also serves HEAD. */
   public @Nullable Match find(String method, String path) {
     List<String> segments = segments(path);
-    for (PlainHandler handler : handlers) {
+    for (PlainHandler handler : candidates(segments)) {
       String own = handler.route().method();
       if (own.equals(method) || (own.equals("GET") && method.equals("HEAD"))) {
         Map<String, String> parameters = handler.route().match(segments);
@@ -52,7 +64,7 @@ public final class HandlerTable {
   public Set<String> methods(String path) {
     List<String> segments = segments(path);
     Set<String> methods = new LinkedHashSet<>();
-    for (PlainHandler handler : handlers) {
+    for (PlainHandler handler : candidates(segments)) {
       if (handler.route().match(segments) != null) {
         methods.add(handler.route().method());
       }
@@ -61,6 +73,22 @@ public final class HandlerTable {
       methods.add("HEAD");
     }
     return methods;
+  }
+
+  /** Returns the handlers that may match a path, in the order of {@link #handlers}. */
+  private List<PlainHandler> candidates(List<String> segments) {
+    if (handlers.isEmpty()) {
+      return handlers;
+    }
+    StringBuilder path = new StringBuilder();
+    // A decoded slash does not end its segment, and no literal contains the replacement.
+    segments.forEach(segment -> path.append('/').append(segment.replace('/', '%')));
+    List<Integer> found = new ArrayList<>(2);
+    positions.find(path.toString(), found);
+    found.sort(null);
+    List<PlainHandler> candidates = new ArrayList<>(found.size());
+    found.forEach(position -> candidates.add(handlers.get(position)));
+    return candidates;
   }
 
   private List<String> segments(String path) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * branches that still match, so its cost does not depend on the number of other globs. Thread-safe
  * once all globs have been added.
  */
-final class GlobIndex<T> {
+public final class GlobIndex<T> {
 
   private final Node<T> root = new Node<>(Loop.NONE);
 
@@ -56,7 +56,7 @@ final class GlobIndex<T> {
     }
   }
 
-  void add(String glob, T value) {
+  public void add(String glob, T value) {
     Node<T> node = root;
     int position = 0;
     while (position < glob.length()) {
@@ -74,7 +74,7 @@ final class GlobIndex<T> {
   }
 
   /** Adds the values of the globs that match a text to {@code found}. */
-  void find(String text, Collection<T> found) {
+  public void find(String text, Collection<T> found) {
     List<Node<T>> active = new ArrayList<>(4);
     List<Node<T>> next = new ArrayList<>(4);
     activate(root, active);
