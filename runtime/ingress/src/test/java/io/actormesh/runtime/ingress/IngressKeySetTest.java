@@ -148,13 +148,47 @@ class IngressKeySetTest {
       for (HttpRequest request : requests) {
         waiting.add(ingress.client.sendAsync(request, HttpResponse.BodyHandlers.ofString()));
       }
-      await().atMost(Duration.ofSeconds(20)).until(() -> ingress.ingress.inFlight() == 30);
+      await()
+          .atMost(Duration.ofSeconds(20))
+          .until(() -> ingress.ingress.connections() == 30 && issuer.fetchCount.get() == 2);
       assertThat(greet(ingress, validToken).statusCode()).isEqualTo(200);
       assertThat(waiting).noneMatch(CompletableFuture::isDone);
       assertThat(issuer.fetchCount).hasValue(2);
       for (CompletableFuture<HttpResponse<String>> response : waiting) {
         assertThat(response.get(20, java.util.concurrent.TimeUnit.SECONDS).statusCode())
             .isEqualTo(503);
+      }
+    }
+  }
+
+  @Test
+  void floodOfTokensDoesNotDisplaceACachedToken() throws Exception {
+    List<RawHttp> flood = new ArrayList<>();
+    try (TokenIssuer issuer = new TokenIssuer();
+        IngressFixture ingress =
+            ingress(issuer.url(), "cooldown = 1 ms, refresh = 1 d, timeout = 1 m")) {
+      String valid = issuer.token(TokenIssuer.claims());
+      assertThat(greet(ingress, valid).statusCode()).isEqualTo(200);
+      // These requests wait for a download that never ends.
+      issuer.setUnresponsive(true);
+      String request =
+          RawHttp.head(
+              "GET /orders/1 HTTP/1.1",
+              "Host: x",
+              "Authorization: Bearer " + signed(issuer.rsa, "unknown"));
+      for (int i = 0; i < 1024; i++) {
+        flood.add(new RawHttp(ingress.ingress.port()).send(request));
+      }
+
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(greet(ingress, "invalid").body())
+                      .contains("MESH-INGRESS-LIMIT", "verification of a token"));
+      await().until(() -> ingress.ingress.inFlight() == 0);
+      assertThat(greet(ingress, valid).statusCode()).isEqualTo(200);
+      for (RawHttp connection : flood) {
+        connection.reset();
       }
     }
   }

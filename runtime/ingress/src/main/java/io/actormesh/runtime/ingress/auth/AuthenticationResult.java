@@ -26,10 +26,10 @@ public sealed interface AuthenticationResult {
   record Pending(CompletionStage<AuthenticationResult> result) implements AuthenticationResult {}
 
   /** Returns a stage with the final result. */
-  default CompletionStage<AuthenticationResult> resolved() {
-    return this instanceof Pending pending
+  static CompletionStage<AuthenticationResult> resolve(AuthenticationResult result) {
+    return result instanceof Pending pending
         ? pending.result()
-        : CompletableFuture.completedFuture(this);
+        : CompletableFuture.completedFuture(result);
   }
 
   /** The result for a request without credentials. */

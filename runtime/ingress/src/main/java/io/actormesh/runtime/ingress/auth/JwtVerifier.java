@@ -103,7 +103,7 @@ final class JwtVerifier {
     AuthenticationResult immediate = verified.getNow(null);
     return immediate != null
         ? immediate
-        : new AuthenticationResult.Pending(verified.thenCompose(AuthenticationResult::resolved));
+        : new AuthenticationResult.Pending(verified.thenCompose(AuthenticationResult::resolve));
   }
 
   /** Frees the cache entries that are no longer valid. */

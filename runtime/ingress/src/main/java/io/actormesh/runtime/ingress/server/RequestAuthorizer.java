@@ -1,5 +1,7 @@
 package io.actormesh.runtime.ingress.server;
 
+import static io.actormesh.runtime.ingress.auth.AuthenticationResult.resolve;
+
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.AuthenticationScheme;
 import io.actormesh.runtime.ingress.auth.AccessRules;
@@ -122,12 +124,12 @@ final class RequestAuthorizer {
             .thenCompose(
                 own -> {
                   if (own.equals(AuthenticationResult.ANONYMOUS)) {
-                    return authenticate(exchange, executor).resolved();
+                    return resolve(authenticate(exchange, executor));
                   }
                   if (own instanceof AuthenticationResult.Identified) {
                     exchange.identifiedByApplication = true;
                   }
-                  return authenticator.rejectIfApiKeyIdentity(own).resolved();
+                  return resolve(authenticator.rejectIfApiKeyIdentity(own));
                 }));
   }
 
@@ -168,7 +170,7 @@ final class RequestAuthorizer {
         result = AuthenticationResult.rejected(CredentialRejection.UNKNOWN_SIGNER);
       }
     }
-    return result.resolved().thenApply(now -> denial(exchange, applicable, before, now));
+    return resolve(result).thenApply(now -> denial(exchange, applicable, before, now));
   }
 
   private Optional<ProblemDetails> denial(

@@ -90,9 +90,7 @@ class KeyRotationTest {
   }
 
   private CompletableFuture<String> send(String token) {
-    return verifier
-        .check(token, Runnable::run)
-        .resolved()
+    return AuthenticationResult.resolve(verifier.check(token, Runnable::run))
         .toCompletableFuture()
         .thenApply(
             end ->

@@ -1,0 +1,142 @@
+package io.actormesh.router.traffic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.actormesh.router.CallAttribute;
+import io.actormesh.router.Endpoint;
+import io.actormesh.router.HeaderDigest;
+import io.actormesh.router.RoutedCall;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class CallMatchIndexTest {
+
+  private static final String LONG = "x".repeat(500);
+  private static final List<String> VALUES = List.of("a", "b", "7", "", "*", "\u00e9", LONG);
+
+  private final SplittableRandom random = new SplittableRandom(1);
+
+  private record Rule(CallMatch when, Set<String> routes) {
+
+    boolean matches(Call call) {
+      boolean onRoute =
+          call.route == null
+              ? routes.contains("")
+              : routes.contains(call.route)
+                  || routes.contains("*")
+                  || !Collections.disjoint(routes, call.routes);
+      return (routes.isEmpty() || onRoute) && when.matches(call);
+    }
+  }
+
+  private record Call(
+      @Override @Nullable String identity,
+      @Nullable String tenant,
+      @Nullable Object id,
+      @Nullable String route,
+      List<String> routes)
+      implements RoutedCall {
+
+    @Override
+    public @Nullable String header(String name) {
+      return tenant;
+    }
+
+    @Override
+    public @Nullable Object argument(String path) {
+      return id;
+    }
+
+    @Override
+    public long nowNanos() {
+      return 0;
+    }
+
+    @Override
+    public boolean tried(Endpoint endpoint) {
+      return false;
+    }
+
+    @Override
+    public long key() {
+      return 0;
+    }
+  }
+
+  private static CallAttribute attribute(String text) {
+    return CallAttribute.parse(text).orElseThrow();
+  }
+
+  private static List<Integer> candidates(CallMatchIndex index, Call call) {
+    List<Integer> found = new ArrayList<>();
+    for (int i = -1;
+        (i = index.next(i + 1, call, call.route, call.routes)) != CallMatchIndex.END; ) {
+      found.add(i);
+    }
+    return found;
+  }
+
+  private Set<String> values() {
+    return random
+        .ints(random.nextInt(3), 0, VALUES.size())
+        .mapToObj(VALUES::get)
+        .collect(Collectors.toSet());
+  }
+
+  private @Nullable String value() {
+    return values().stream().findFirst().orElse(null);
+  }
+
+  private Rule rule() {
+    Map<CallAttribute, Set<String>> when = new HashMap<>();
+    Stream.of("identity", "header:t", "argument:id")
+        .filter(name -> random.nextInt(3) == 0)
+        .forEach(name -> when.put(attribute(name), values()));
+    return new Rule(new CallMatch(when), values());
+  }
+
+  @Test
+  void findsTheRulesOfALinearSearchInTheirOrder() {
+    for (int round = 0; round < 100; round++) {
+      List<Rule> rules = Stream.generate(this::rule).limit(30).toList();
+      var index = new CallMatchIndex(rules, Rule::when, Rule::routes);
+      for (int i = 0; i < 50; i++) {
+        String tenant =
+            i % 10 == 0 ? HeaderDigest.of(LONG) : i % 10 == 1 ? "\u00c3\u00a9" : value();
+        Call call =
+            new Call(
+                value(), tenant, i % 3 == 0 ? (Object) 7 : value(), value(), List.copyOf(values()));
+
+        assertThat(
+                candidates(index, call).stream().filter(n -> rules.get(n).matches(call)).toList())
+            .isEqualTo(
+                IntStream.range(0, 30).filter(n -> rules.get(n).matches(call)).boxed().toList());
+      }
+    }
+  }
+
+  @Test
+  void visitsNoRuleOfAnotherTenantOrRoute() {
+    List<Rule> rules = new ArrayList<>();
+    for (int i = 0; i < 1000; i++) {
+      var when =
+          Map.of(attribute("identity"), Set.of("ann"), attribute("header:t"), Set.of("t" + i));
+      rules.add(new Rule(new CallMatch(when), Set.of("GET /7")));
+      rules.add(new Rule(CallMatch.ALL, Set.of("GET /" + i)));
+    }
+    var index = new CallMatchIndex(rules, Rule::when, Rule::routes);
+
+    assertThat(candidates(index, new Call("ann", "t500", null, "GET /7", List.of())))
+        .containsExactly(15, 1000);
+  }
+}
