@@ -19,6 +19,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <vertx.version>5.0.7</vertx.version>
     <armeria.version>1.40.0</armeria.version>
+    <!-- A node loads the validator if it finds one, so only the breadth suite has it in its jar. -->
+    <validation.scope>provided</validation.scope>
     <test.jvm.shared>optional</test.jvm.shared>
   </properties>
 
@@ -35,6 +37,15 @@
     <dependency>
       <groupId>io.actormesh</groupId>
       <artifactId>actormesh-state</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-validation</artifactId>
+      <scope>${validation.scope}</scope>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>
