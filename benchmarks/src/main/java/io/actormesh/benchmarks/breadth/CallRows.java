@@ -115,7 +115,7 @@ record CallRows(Suite suite, RunningNode node, PlainActors pekko) {
 
   /** Calls the same services from a second node and a second actor system. */
   private void remote(ActorRef<Depot.Command> actor) throws InterruptedException {
-    String seed = "cluster.seeds = [\"127.0.0.1:" + node.mesh().clusterPort() + "\"]";
+    String seed = "discovery.seeds = [\"127.0.0.1:" + node.mesh().clusterPort() + "\"]";
     try (var caller = RunningNode.start(seed, MeshNode.builder());
         var callerPekko = PlainActors.start()) {
       Backends.await("the depot", () -> !caller.mesh().services().lookup("depot").isEmpty());
