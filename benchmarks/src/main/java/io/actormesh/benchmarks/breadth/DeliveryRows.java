@@ -188,15 +188,23 @@ final class DeliveryRows {
     ServiceContract<Truck.Command> trucks = Truck.contract("trucks");
     ActorRef<Depot.Command> actor = pekko.spawn(Depot.create());
     String due = "SELECT id, payload FROM timers WHERE due <= now() ORDER BY due LIMIT 256";
+    var entity = Truck.entity(trucks, received -> record(shipment, received));
+    // Only a service itself can schedule its reminders.
+    CompletableFuture<Reminders<Truck.Command>> scheduler = new CompletableFuture<>();
     compare(
         MeshNode.builder()
-            .host(
-                Truck.entity(trucks, received -> record(shipment, received)),
-                Placement.keyed("id")),
+            .hostWith(
+                trucks,
+                Placement.keyed("id").storing(Truck.Loaded.class, Truck.Cargo.class),
+                (clients, id) -> {
+                  scheduler.complete(clients.reminders(trucks));
+                  return entity.behavior(id);
+                }),
         30,
         1,
         node -> {
-          Reminders<Truck.Command> reminders = node.asService().reminders(trucks);
+          node.asService().client(trucks).ask(Truck.Load::new, "first", SMALL).join();
+          Reminders<Truck.Command> reminders = scheduler.join();
           return i ->
               reminders.<Integer>at(
                   unique(), Instant.now(), to -> new Truck.Notify("t" + i, shipment, to));

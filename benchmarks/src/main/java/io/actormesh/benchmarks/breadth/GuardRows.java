@@ -95,7 +95,8 @@ record GuardRows(Suite suite, String name, int size) {
     List<String> tokens =
         IntStream.range(0, size).parallel().mapToObj(i -> token(header, signer, i, 2)).toList();
     Map<String, Instant> expiries = new ConcurrentHashMap<>();
-    String jwks = "jwks = \"" + file(new JWKSet(key.toPublicJWK()).toString()) + '"';
+    String jwks =
+        "algorithms = [PS256], jwks = \"" + file(new JWKSet(key.toPublicJWK()).toString()) + '"';
     compare(
         JWT.formatted(ISSUER, jwks),
         MeshNode.builder(),

@@ -1,5 +1,7 @@
 package io.actormesh.benchmarks.breadth;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.actormesh.benchmarks.calls.BenchConfig;
 import java.time.Duration;
 import java.util.UUID;
@@ -18,7 +20,10 @@ record PlainActors(ActorSystem<Void> system) implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   static PlainActors start() {
-    return new PlainActors(ActorSystem.create(Behaviors.empty(), "raw", BenchConfig.pekko(0, 0)));
+    Config config =
+        ConfigFactory.parseString("pekko.cluster.jmx.enabled = off")
+            .withFallback(BenchConfig.pekko(0, 0));
+    return new PlainActors(ActorSystem.create(Behaviors.empty(), "raw", config));
   }
 
   <C> ActorRef<C> spawn(Behavior<C> behavior) {

@@ -1,7 +1,6 @@
 package io.actormesh.benchmarks.breadth;
 
 import io.actormesh.benchmarks.calls.CpuMeter;
-import io.actormesh.benchmarks.calls.JvmMeter;
 import io.actormesh.benchmarks.calls.ProcessMeter;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -17,6 +16,9 @@ final class Suite {
 
   private static final int ROUNDS = 3;
   private static final double ROUND_SECONDS = 0.25;
+
+  /** A row is warm when the JIT compiler uses at most this share of the JVM's CPU time. */
+  private static final double MAX_JIT_SHARE = 0.1;
 
   /** The time that a round allows for work that follows its results, such as acknowledgements. */
   private static final long SETTLE_MILLIS = 30;
@@ -68,13 +70,11 @@ final class Suite {
   private final List<String> prefixes;
   private final int warmUpSeconds;
   private final long databasePid;
-  private final JvmMeter jvm;
 
-  Suite(List<String> prefixes, int warmUpSeconds, long databasePid) throws Exception {
+  Suite(List<String> prefixes, int warmUpSeconds, long databasePid) {
     this.prefixes = prefixes.isEmpty() ? List.of("") : prefixes;
     this.warmUpSeconds = warmUpSeconds;
     this.databasePid = databasePid;
-    jvm = new JvmMeter(self);
   }
 
   /** Runs the work if a selected row can start with {@code prefix}, and records its failure. */
@@ -111,14 +111,12 @@ final class Suite {
     boolean warm;
     long start = System.nanoTime();
     do {
+      double all = jvmSeconds();
+      double work = CpuMeter.seconds(self);
       // Actormesh gets most of the time, because it has more code to compile.
-      warm =
-          jvm.isWarmDuring(
-              1,
-              () -> {
-                repeat(mesh, 0.75);
-                repeat(peer, 0.25);
-              });
+      repeat(mesh, 0.75);
+      repeat(peer, 0.25);
+      warm = CpuMeter.seconds(self) - work >= (1 - MAX_JIT_SHARE) * (jvmSeconds() - all);
     } while (!warm && System.nanoTime() - start < warmUpSeconds * 1e9);
     List<Round> rounds = new ArrayList<>();
     for (int i = 0; i < ROUNDS; i++) {
@@ -143,6 +141,11 @@ final class Suite {
     return driver == Driver.CALLER
         ? total
         : total - ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1e9;
+  }
+
+  /** Returns the CPU time of this JVM, including the JIT compiler. */
+  private static double jvmSeconds() {
+    return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
   }
 
   private static int repeat(Work batch, double seconds) throws Exception {
