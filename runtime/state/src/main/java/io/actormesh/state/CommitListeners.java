@@ -1,6 +1,8 @@
 package io.actormesh.state;
 
+import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.host.actor.SupervisorNames;
+import io.actormesh.runtime.state.ByteBoundedMap;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.ConsumerStore.Listener;
 import io.actormesh.runtime.state.EventPosition;
@@ -54,6 +56,7 @@ final class CommitListeners implements Extension {
   }
 
   private final List<Entry> entries = new CopyOnWriteArrayList<>();
+  private final SharedPages pages = new SharedPages(ByteBoundedMap.DEFAULT_BYTES, Ticker.system());
   private final Set<String> reportedServices = ConcurrentHashMap.newKeySet();
 
   static CommitListeners of(ActorSystem system) {
@@ -68,7 +71,21 @@ final class CommitListeners implements Extension {
 
   /** Returns whether a listener receives the events of a persistence ID. */
   boolean includes(String persistenceId) {
-    return entries.stream().anyMatch(entry -> isEntity(entry.source, persistenceId));
+    return count(persistenceId) > 0;
+  }
+
+  /** Returns the number of listeners that receive the events of a persistence ID. */
+  int count(String persistenceId) {
+    int count = 0;
+    for (Entry entry : entries) {
+      count += isEntity(entry.source, persistenceId) ? 1 : 0;
+    }
+    return count;
+  }
+
+  /** Returns the events that the listeners have recently read from the database. */
+  SharedPages pages() {
+    return pages;
   }
 
   /**
@@ -114,13 +131,17 @@ final class CommitListeners implements Extension {
     return persistenceId.startsWith(source.idPrefix());
   }
 
-  /** Reports the events of one committed write. */
+  /** Reports the events of one committed write. Listeners with the same prefix share them. */
   void onCommitted(String persistenceId, List<Insert> rows, Serialization serialization) {
+    List<StoredEvent> previous = List.of();
     for (Entry entry : entries) {
       if (isEntity(entry.source, persistenceId)) {
         String key = entry.source.keyOf(persistenceId);
-        List<StoredEvent> events =
-            rows.stream().map(each -> each.row().toEvent(key, serialization)).toList();
+        if (previous.isEmpty() || !previous.get(0).key().equals(key)) {
+          boolean shared = count(persistenceId) > 1;
+          previous = rows.stream().map(it -> it.row().toEvent(key, serialization, shared)).toList();
+        }
+        List<StoredEvent> events = previous;
         boolean contiguous = advance(entry, persistenceId, events);
         run(() -> entry.listener.onCommitted(events, contiguous));
       }
@@ -140,6 +161,7 @@ final class CommitListeners implements Extension {
   }
 
   void onErased(String persistenceId) {
+    pages.onErased(persistenceId);
     for (Entry entry : entries) {
       if (isEntity(entry.source, persistenceId)) {
         entry.lastReported.remove(persistenceId);

@@ -140,7 +140,20 @@ final class JdbcConsumerStore implements ConsumerStore {
   @Override
   public List<StoredEvent> events(
       RegisteredConsumer consumer, String key, EventPosition after, int limit) {
-    return run(connection -> events.read(connection, consumer, key, after, limit));
+    String id = consumer.source().persistenceId(key);
+    int consumers = listeners.count(id);
+    // A retry reads its single event again, because an operator may have repaired it.
+    if (consumers < 2 || (limit == 1 && after.equals(EventPosition.START))) {
+      return run(connection -> events.read(connection, consumer, key, after, limit, null));
+    }
+    return listeners
+        .pages()
+        .read(
+            id,
+            consumer.id(),
+            consumers,
+            known ->
+                run(connection -> events.read(connection, consumer, key, after, limit, known)));
   }
 
   @Override

@@ -3,8 +3,10 @@ package io.actormesh.state;
 import static java.util.Objects.requireNonNullElse;
 
 import io.actormesh.runtime.codec.Drift;
+import io.actormesh.runtime.codec.StoredCodec;
 import io.actormesh.runtime.state.DeletionMarker;
 import io.actormesh.runtime.state.EventOrigin;
+import io.actormesh.runtime.state.SharedValue;
 import io.actormesh.runtime.state.StateSerializer;
 import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.runtime.state.StoredTypeBinding;
@@ -14,6 +16,8 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.PersistentRepr$;
 import org.apache.pekko.persistence.journal.Tagged;
@@ -96,7 +100,11 @@ record JournalRow(
       }
     }
 
-    /** Returns this value as an event for consumers, without deserializing it. */
+    /**
+     * Returns this value as an event for consumers, without deserializing it.
+     *
+     * @param shared whether several consumers receive the event, for which it is deserialized once
+     */
     StoredEvent toEvent(
         String key,
         long number,
@@ -104,8 +112,14 @@ record JournalRow(
         long timestamp,
         String adapterManifest,
         @Nullable Value metadata,
-        Serialization serialization) {
+        Serialization serialization,
+        boolean shared) {
       Instant time = Instant.ofEpochMilli(timestamp);
+      // Another serializer may return a value that wraps the array.
+      boolean copies = shared && serializer != StateSerializer.IDENTIFIER;
+      Supplier<Object> payload =
+          () ->
+              (copies ? new Value(serializer, manifest, bytes.clone()) : this).read(serialization);
       return new StoredEvent(
           key,
           number,
@@ -113,8 +127,18 @@ record JournalRow(
           time,
           adapterManifest,
           bytes.length,
-          () -> read(serialization),
+          shared ? new SharedValue(payload, value -> copierOf(value, serialization)) : payload,
           metadata == null ? null : metadata.origin());
+    }
+
+    private Optional<UnaryOperator<Object>> copierOf(Object value, Serialization serialization) {
+      return SharedValue.ifImmutable(value)
+          .or(
+              () ->
+                  StoredTypeBinding.find(serialization)
+                      .filter(own -> serializer == StateSerializer.IDENTIFIER)
+                      .flatMap(own -> own.findCodec(manifest))
+                      .flatMap(StoredCodec::copier));
     }
 
     @Nullable EventOrigin origin() {
@@ -170,9 +194,9 @@ record JournalRow(
             tags);
   }
 
-  StoredEvent toEvent(String key, Serialization serialization) {
+  StoredEvent toEvent(String key, Serialization serialization, boolean shared) {
     return event.toEvent(
-        key, sequenceNumber, writer, timestamp, adapterManifest, metadata, serialization);
+        key, sequenceNumber, writer, timestamp, adapterManifest, metadata, serialization, shared);
   }
 
   /** Deserializes the event in this row. Exceptions from the serializer are propagated. */

@@ -10,14 +10,18 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.serialization.Serialization;
+import org.jspecify.annotations.Nullable;
 
 /** The query for the pending events of one key. All methods block. */
 final class PendingEvents {
@@ -35,12 +39,16 @@ final class PendingEvents {
 
   /**
    * One statement, so that it never combines rows from before and after an erasure. It needs no
-   * upper bound, because every event after a pending event is pending too.
+   * upper bound, because every event after a pending event is pending too. It omits the payloads of
+   * the events {@code ?8} to {@code ?9}, which the node has in memory.
    */
   private static final String SELECT =
       "SELECT {sequenceNumber}, {writer}, {writeTimestamp}, {eventSerId}, {eventSerManifest},"
-          + (" {eventPayload}, (SELECT last_number" + FIRST_ROW + " AS end_of_range")
-          + ", {adapterManifest}, {metaSerId}, {metaSerManifest}, {metaPayload}"
+          + " CASE WHEN {sequenceNumber} NOT BETWEEN ?8 AND ?9"
+          + (" OR {eventSerId} = " + Tombstones.SERIALIZER + " THEN {eventPayload} END AS payload,")
+          + (" (SELECT last_number" + FIRST_ROW + " AS end_of_range")
+          + ", {adapterManifest}, {metaSerId}, {metaSerManifest}, {metaPayload}, "
+          + (ByteLimit.sizeOf("{eventPayload}") + " AS payload_size")
           + " FROM {event_journal} WHERE {persistenceId} = ?4 AND"
           + " {sequenceNumber} >="
           + (" (SELECT greatest(first_number, " + START + ")" + FIRST_ROW)
@@ -58,8 +66,12 @@ final class PendingEvents {
 
   private static final int PAGE_BYTES = 1 << 20;
 
-  /** An event, and the last sequence number of the first pending row. */
-  private record Row(StoredEvent event, long endOfFirstRange) {}
+  /**
+   * An event, and the last sequence number of the first pending row.
+   *
+   * @param event null if its payload was omitted, but the event in memory is another one
+   */
+  private record Row(@Nullable StoredEvent event, long sequenceNumber, long endOfFirstRange) {}
 
   private final NumberedSql select;
   private final NumberedSql selectLimited;
@@ -69,33 +81,45 @@ final class PendingEvents {
   PendingEvents(Database database, SqlTemplate journal, Serialization serialization) {
     this.selectSmall = EachRow.query(database, "varchar bigint", journal.expand(SELECT_SMALL));
     this.select = new NumberedSql(journal.expand(SELECT));
-    this.selectLimited = new NumberedSql(journal.expand(EventPages.upTo(PAGE_BYTES, SELECT)));
+    this.selectLimited =
+        new NumberedSql(
+            journal.expand(
+                ByteLimit.upToSize(PAGE_BYTES, SELECT, "payload_size", "{sequenceNumber}")));
     this.serialization = serialization;
   }
 
-  /** Implements {@link ConsumerStore#events}. */
+  /**
+   * Implements {@link ConsumerStore#events}.
+   *
+   * @param known the consecutive events that the result may reuse, or null if no other consumer
+   *     will receive the result
+   */
   List<StoredEvent> read(
       Connection connection,
       RegisteredConsumer consumer,
       String key,
       EventPosition after,
-      int limit)
+      int limit,
+      @Nullable NavigableMap<Long, StoredEvent> known)
       throws SQLException {
-    List<Row> rows = select(connection, consumer, key, after, limit);
+    List<Row> rows = select(connection, consumer, key, after, limit, known);
     if (rows.isEmpty() && after.equals(EventPosition.START)) {
       Optional<Long> pending = PendingKeys.firstNumber(connection, consumer, key);
       if (pending.isPresent()) {
         // Usually the event has committed between the two queries.
-        rows = select(connection, consumer, key, after, limit);
+        rows = select(connection, consumer, key, after, limit, known);
         if (rows.isEmpty() && pending.equals(PendingKeys.firstNumber(connection, consumer, key))) {
           throw missing(consumer, key, pending.get());
         }
       }
     }
-    if (!rows.isEmpty() && rows.get(0).event().sequenceNumber() > rows.get(0).endOfFirstRange()) {
+    if (!rows.isEmpty() && rows.get(0).sequenceNumber() > rows.get(0).endOfFirstRange()) {
       throw missing(consumer, key, rows.get(0).endOfFirstRange());
     }
-    return rows.stream().map(Row::event).toList();
+    List<StoredEvent> events = rows.stream().map(Row::event).filter(Objects::nonNull).toList();
+    return events.size() == rows.size()
+        ? events
+        : read(connection, consumer, key, after, limit, Collections.emptyNavigableMap());
   }
 
   /** Implements {@link LaneStore#events}. */
@@ -109,7 +133,7 @@ final class PendingEvents {
         row ->
             row.getBytes(6) == null
                 ? Optional.empty()
-                : Optional.of(toEvent(row, source.keyOf(row.getString(7))));
+                : Optional.of(toEvent(row, source.keyOf(row.getString(7)), false));
     Map<String, List<StoredEvent>> events = new HashMap<>();
     Set<String> omitted = new HashSet<>();
     for (EachRow.Result<Optional<StoredEvent>> row : selectSmall.read(connection, starts, reader)) {
@@ -123,7 +147,31 @@ final class PendingEvents {
     return events;
   }
 
-  private StoredEvent toEvent(ResultSet row, String key) throws SQLException {
+  private Row toRow(ResultSet row, String key, @Nullable NavigableMap<Long, StoredEvent> known)
+      throws SQLException {
+    long number = row.getLong(1);
+    if (known == null || !isOmitted(row, known)) {
+      return new Row(toEvent(row, key, known != null), number, row.getLong(7));
+    }
+    StoredEvent event = known.get(number);
+    boolean same =
+        event != null
+            && event.key().equals(key)
+            && event.writer().equals(row.getString(2))
+            && event.time().toEpochMilli() == row.getLong(3)
+            && event.size() == row.getInt(12);
+    return new Row(same ? event : null, number, row.getLong(7));
+  }
+
+  private static boolean isOmitted(ResultSet row, NavigableMap<Long, StoredEvent> known)
+      throws SQLException {
+    long number = row.getLong(1);
+    return known.floorKey(number) != null
+        && number <= known.lastKey()
+        && row.getInt(4) != Tombstones.SERIALIZER;
+  }
+
+  private StoredEvent toEvent(ResultSet row, String key, boolean shared) throws SQLException {
     return Value.from(row, 4)
         .toEvent(
             key,
@@ -132,7 +180,8 @@ final class PendingEvents {
             row.getLong(3),
             row.getString(8),
             row.getObject(9) == null ? null : Value.from(row, 9),
-            serialization);
+            serialization,
+            shared);
   }
 
   private List<Row> select(
@@ -140,14 +189,15 @@ final class PendingEvents {
       RegisteredConsumer consumer,
       String key,
       EventPosition after,
-      int limit)
+      int limit,
+      @Nullable NavigableMap<Long, StoredEvent> known)
       throws SQLException {
     EventSource source = consumer.source();
     NumberedSql sql = limit == 1 ? select : selectLimited;
     return Jdbc.query(
         connection,
         sql.text(),
-        row -> new Row(toEvent(row, key), row.getLong(7)),
+        row -> toRow(row, key, known),
         sql.arguments(
             consumer.id(),
             source.partitionOf(key),
@@ -155,7 +205,9 @@ final class PendingEvents {
             source.persistenceId(key),
             after.sequenceNumber(),
             after.writer(),
-            limit));
+            limit,
+            known == null || known.isEmpty() ? 0L : known.firstKey(),
+            known == null || known.isEmpty() ? -1L : known.lastKey()));
   }
 
   private static IllegalStateException missing(

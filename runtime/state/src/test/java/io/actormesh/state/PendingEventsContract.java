@@ -12,6 +12,7 @@ import io.actormesh.runtime.state.ConsumerBacklog;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.Counted;
 import io.actormesh.runtime.state.DeliveryFailure;
+import io.actormesh.runtime.state.EventPosition;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.StoredEvent;
@@ -159,6 +160,77 @@ abstract class PendingEventsContract extends ConsumerStoreContract {
     assertThat(store.retryAll(consumer)).isEqualTo(1);
     assertThat(store.skip(consumer, "a", Long.MAX_VALUE)).isEqualTo(1);
     assertThat(db.keys(consumer)).containsExactly("b");
+  }
+
+  /** Adds two listeners, and returns the list that receives the events of both. */
+  private List<StoredEvent> listenTwice() {
+    List<StoredEvent> seen = new CopyOnWriteArrayList<>();
+    ConsumerStore.Listener listener =
+        new ConsumerStore.Listener() {
+          @Override
+          public void onCommitted(List<StoredEvent> events, boolean contiguous) {
+            seen.addAll(events);
+          }
+
+          @Override
+          public void onErased(String key) {}
+        };
+    var unusedFirst = store.listen(source, listener);
+    var unusedSecond = store.listen(source, listener);
+    return seen;
+  }
+
+  @Test
+  void commitIsDecodedOnceUnlessItsValueIsMutable() throws Exception {
+    List<StoredEvent> seen = listenTwice();
+    db.persist(source, "a", "text");
+    db.persist(source, "b", new byte[] {1});
+
+    assertThat(seen.get(0).payload().get()).isSameAs(seen.get(1).payload().get());
+    ((byte[]) seen.get(2).payload().get())[0] = 2;
+    assertThat((byte[]) seen.get(3).payload().get()).containsExactly(1);
+  }
+
+  @Test
+  void backlogIsFetchedAndDecodedOnceForAllConsumers() throws Exception {
+    RegisteredConsumer consumer = fromNow();
+    RegisteredConsumer other = db.register(name + "-other", source, false);
+    var unused = listenTwice();
+    db.fill(source.persistenceId("a"), 1, 6, 10);
+
+    List<StoredEvent> first = store.events(consumer, "a", EventPosition.START, 4);
+    store.skip(other, "a", 1);
+    List<StoredEvent> second = db.pending(other, "a");
+
+    assertThat(second).extracting(StoredEvent::sequenceNumber).containsExactly(2L, 3L, 4L, 5L, 6L);
+    assertThat(second.get(0).payload().get()).isSameAs(first.get(1).payload().get());
+    assertThat(store.events(consumer, "a", first.get(3).position(), 1).get(0))
+        .isSameAs(second.get(3));
+  }
+
+  @Test
+  void eventThatAnotherNodeHasErasedIsNotServedFromMemory() throws Exception {
+    RegisteredConsumer consumer = fromNow();
+    RegisteredConsumer other = db.register(name + "-other", source, false);
+    var unused = listenTwice();
+    db.persist(source, "a", "e0");
+    assertThat(db.payloads(consumer, "a")).containsExactly("e0");
+
+    try (Connection node = db.begin()) {
+      Jdbc.update(
+          node,
+          "DELETE FROM actormesh_pending WHERE consumer_id IN (?, ?)",
+          consumer.id(),
+          other.id());
+      Jdbc.update(
+          node, "DELETE FROM event_journal WHERE persistence_id = ?", source.persistenceId("a"));
+      node.commit();
+      assertThat(db.payloads(other, "a")).isEmpty();
+      insert(node, source, "a", 1);
+      node.commit();
+    }
+
+    assertThat(db.payloads(other, "a")).containsExactly("e1");
   }
 
   @Test

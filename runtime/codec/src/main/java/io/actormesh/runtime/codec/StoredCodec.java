@@ -2,11 +2,14 @@ package io.actormesh.runtime.codec;
 
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
+import io.actormesh.runtime.contract.Shapes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 
 /**
  * Encodes values of one shape for persistent storage, so that later releases can read them. Uses
@@ -17,6 +20,9 @@ public final class StoredCodec {
   private final Shape shape;
   private final ValueCodec codec;
   private final Map<CompositeShape, RecordFields> rules = new ConcurrentHashMap<>();
+
+  /** The result of {@link #copier}, which most codecs never need. */
+  private final AtomicReference<Optional<UnaryOperator<Object>>> copier = new AtomicReference<>();
 
   /** Creates a codec for values of the given shape. */
   public StoredCodec(Shape shape) {
@@ -55,6 +61,27 @@ public final class StoredCodec {
       throw new CodecException(CodecException.Problem.NOT_READABLE, loss.get());
     }
     return value;
+  }
+
+  /**
+   * Returns a function that copies the mutable parts of a decoded value. It is absent if a record
+   * has a component that is not stored, because the shape does not show whether that is mutable.
+   */
+  public Optional<UnaryOperator<Object>> copier() {
+    return copier.updateAndGet(known -> known != null ? known : newCopier());
+  }
+
+  private Optional<UnaryOperator<Object>> newCopier() {
+    return Shapes.parts(shape).stream().anyMatch(StoredCodec::omitsComponent)
+        ? Optional.empty()
+        : Optional.of(LocalCopies.ofMutable(shape));
+  }
+
+  private static boolean omitsComponent(Shape part) {
+    return part instanceof CompositeShape record
+        && !record.isWrapper()
+        && record.rawType().isRecord()
+        && record.rawType().getRecordComponents().length > record.components().size();
   }
 
   /**

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  *     number, it identifies the event permanently, even if the key is erased and reused
  * @param adapterManifest the manifest that an event adapter provided, or an empty string
  * @param size the size of the serialized event in bytes
- * @param payload a function that deserializes the event on each call, and throws if it cannot. The
- *     result is the journal's form of the event, to which no event adapter has been applied
+ * @param payload a function that deserializes the event, and throws if it cannot. No two results
+ *     share a mutable part. The result is the journal's form of the event, to which no event
+ *     adapter has been applied
  * @param origin the cause of the event, or null if its writer recorded none
  */
 public record StoredEvent(

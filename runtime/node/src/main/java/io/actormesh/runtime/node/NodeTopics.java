@@ -5,12 +5,14 @@ import static java.util.Objects.requireNonNull;
 import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.events.topic.HostedTopic;
 import io.actormesh.runtime.events.topic.RelayLabels;
+import io.actormesh.runtime.events.topic.SharedMessages;
 import io.actormesh.runtime.events.topic.SubscriptionRegistration;
 import io.actormesh.runtime.events.topic.TopicEnvironment;
 import io.actormesh.runtime.events.topic.TopicHosts;
 import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.events.topic.TopicStorage;
 import io.actormesh.runtime.node.TopicDeclarations.Subscriber;
+import io.actormesh.runtime.state.ByteBoundedMap;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
@@ -41,11 +43,16 @@ final class NodeTopics {
   private final List<Subscriber<?, ?>> subscribers;
   private final Map<String, HostedTopic> hosted = new ConcurrentSkipListMap<>();
   private final List<SubscriptionRegistration> registrations = new CopyOnWriteArrayList<>();
+  private final SharedMessages messages;
   private volatile @Nullable TopicEnvironment environment;
 
   NodeTopics(List<Topic<?>> topics, List<Subscriber<?, ?>> subscribers) {
     this.topics = topics;
     this.subscribers = subscribers;
+    this.messages =
+        new SharedMessages(
+            subscribers.stream().map(it -> it.subscription().topic()).toList(),
+            ByteBoundedMap.DEFAULT_BYTES);
   }
 
   /**
@@ -74,7 +81,7 @@ final class NodeTopics {
         subscriber.relayContract(),
         Placement.everywhereWith(RelayLabels.of(subscriber.subscription().settings())),
         Optional.empty(),
-        (clients, key) -> subscriber.relay(requireNonNull(environment)));
+        (clients, key) -> subscriber.relay(messages, requireNonNull(environment)));
   }
 
   /**

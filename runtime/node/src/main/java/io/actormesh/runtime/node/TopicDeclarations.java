@@ -10,6 +10,7 @@ import io.actormesh.runtime.events.Subscription;
 import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.events.topic.Relay;
 import io.actormesh.runtime.events.topic.RelayProtocol;
+import io.actormesh.runtime.events.topic.SharedMessages;
 import io.actormesh.runtime.events.topic.TopicEnvironment;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,8 +32,8 @@ final class TopicDeclarations {
       return RelayProtocol.contract(subscription.name());
     }
 
-    Behavior<RelayProtocol.Command> relay(TopicEnvironment node) {
-      return Relay.create(subscription, handler, node);
+    Behavior<RelayProtocol.Command> relay(SharedMessages messages, TopicEnvironment node) {
+      return Relay.create(subscription, handler, messages, node);
     }
   }
 

@@ -29,26 +29,36 @@ public final class Relay<T, C> {
 
   private final Subscription<T, C> subscription;
   private final MessageHandler<T, C> handler;
+  private final SharedMessages messages;
   private final TopicEnvironment node;
 
   private Relay(
-      Subscription<T, C> subscription, MessageHandler<T, C> handler, TopicEnvironment node) {
+      Subscription<T, C> subscription,
+      MessageHandler<T, C> handler,
+      SharedMessages messages,
+      TopicEnvironment node) {
     this.subscription = subscription;
     this.handler = handler;
+    this.messages = messages;
     this.node = node;
   }
 
   /** Creates the behavior of a relay. */
   public static <T, C> Behavior<Command> create(
-      Subscription<T, C> subscription, MessageHandler<T, C> handler, TopicEnvironment node) {
-    Relay<T, C> relay = new Relay<>(subscription, handler, node);
+      Subscription<T, C> subscription,
+      MessageHandler<T, C> handler,
+      SharedMessages messages,
+      TopicEnvironment node) {
+    Relay<T, C> relay = new Relay<>(subscription, handler, messages, node);
     return Behaviors.receive(Command.class).onMessage(Deliver.class, relay::onDeliver).build();
   }
 
   private Behavior<Command> onDeliver(Deliver delivery) {
     T value;
     try {
-      value = subscription.topic().type().decode(delivery.payload());
+      value =
+          messages.decode(
+              subscription.topic(), delivery.key(), delivery.sequenceNumber(), delivery.payload());
     } catch (CodecException e) {
       delivery.replyTo().tell(StatusReply.error(unreadable(e)));
       return Behaviors.same();
