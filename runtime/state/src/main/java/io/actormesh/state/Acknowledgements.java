@@ -38,10 +38,11 @@ final class Acknowledgements {
           + " failed_number = CASE WHEN failed_number > ?5 THEN failed_number END"
           + (" WHERE first_number <= ?5 AND " + firstRowWith("last_number > ?5"));
 
-  /** The statement that locks the row of the first event, if that event is still pending. */
+  /** The query that locks the row of the first event, if that event is still pending. */
   private static final String LOCK =
-      "UPDATE actormesh_pending SET since = since"
-          + (" WHERE first_number <= ?4 AND " + firstRowWith("last_number >= ?4") + SAME_WRITER);
+      "SELECT 1 FROM actormesh_pending"
+          + (" WHERE first_number <= ?4 AND " + firstRowWith("last_number >= ?4") + SAME_WRITER)
+          + " LIMIT 1 FOR UPDATE";
 
   private static final String COUNT =
       "SELECT sum(least(last_number, CAST(?5 AS BIGINT)) - first_number + 1) FROM actormesh_pending"
@@ -78,13 +79,15 @@ final class Acknowledgements {
   private final NumberedSql count = new NumberedSql(COUNT);
   private final NumberedSql checkedDelete;
   private final NumberedSql checkedTrim;
-  private final NumberedSql lock;
+  private final EachRow lock;
   private final @Nullable String postgresDelete;
 
   Acknowledgements(Database database, SqlTemplate journal) {
     checkedDelete = new NumberedSql(journal.expand(DELETE + SAME_WRITER));
     checkedTrim = new NumberedSql(journal.expand(TRIM + SAME_WRITER));
-    lock = new NumberedSql(journal.expand(LOCK));
+    lock =
+        EachRow.query(
+            database, "int int varchar bigint bigint varchar varchar", journal.expand(LOCK));
     postgresDelete = database == Database.POSTGRESQL ? journal.expand(POSTGRESQL_DELETE) : null;
   }
 
@@ -94,19 +97,19 @@ final class Acknowledgements {
         + (" WHERE " + KEY + " AND " + condition + PendingKeys.IN_ORDER + " LIMIT 1)");
   }
 
-  /** Removes the acknowledged events, using an auto-commit connection. */
+  /** Removes the acknowledged events, in the connection's transaction if it has one. */
   void acknowledge(Connection connection, RegisteredConsumer consumer, List<Acknowledgement> all)
       throws SQLException {
+    if (all.isEmpty()) {
+      return;
+    }
     if (postgresDelete == null) {
+      PooledStatements.Work<int[]> work =
+          it -> run(it, checkedTrim, consumer, deleteRows(it, consumer, sorted(all)));
       var unused =
-          Connections.inTransaction(
-              connection,
-              transaction ->
-                  run(
-                      transaction,
-                      checkedTrim,
-                      consumer,
-                      deleteRows(transaction, checkedDelete, consumer, sorted(all))));
+          connection.getAutoCommit()
+              ? Connections.inTransaction(connection, work)
+              : work.execute(connection);
       return;
     }
     EventSource source = consumer.source();
@@ -131,10 +134,12 @@ final class Acknowledgements {
       Connection transaction, RegisteredConsumer consumer, List<Acknowledgement> all)
       throws SQLException {
     List<Acknowledgement> sorted = sorted(all);
-    int[] locked = run(transaction, lock, consumer, sorted);
+    List<Object[]> rows = sorted.stream().map(each -> values(consumer, each)).toList();
     List<Acknowledgement> accepted =
-        IntStream.range(0, locked.length).filter(i -> locked[i] > 0).mapToObj(sorted::get).toList();
-    run(transaction, trim, consumer, deleteRows(transaction, delete, consumer, accepted));
+        lock.read(transaction, rows, row -> true).stream()
+            .map(it -> sorted.get(it.index()))
+            .toList();
+    acknowledge(transaction, consumer, accepted);
     return Set.copyOf(accepted.stream().map(Acknowledgement::key).toList());
   }
 
@@ -158,13 +163,10 @@ final class Acknowledgements {
    * Runs a deletion, and returns the acknowledgements that may still need {@link #TRIM}. Usually
    * each event has had its own row, so that no range continues after the last event.
    */
-  private static List<Acknowledgement> deleteRows(
-      Connection connection,
-      NumberedSql sql,
-      RegisteredConsumer consumer,
-      List<Acknowledgement> all)
+  private List<Acknowledgement> deleteRows(
+      Connection connection, RegisteredConsumer consumer, List<Acknowledgement> all)
       throws SQLException {
-    int[] deleted = run(connection, sql, consumer, all);
+    int[] deleted = run(connection, checkedDelete, consumer, all);
     return IntStream.range(0, deleted.length)
         .filter(i -> deleted[i] <= all.get(i).last().sequenceNumber() - all.get(i).first())
         .mapToObj(all::get)
@@ -189,13 +191,18 @@ final class Acknowledgements {
 
   private static Object[] arguments(
       NumberedSql sql, RegisteredConsumer consumer, Acknowledgement range) {
-    return sql.arguments(
-        consumer.id(),
-        consumer.source().partitionOf(range.key()),
-        range.key(),
-        range.first(),
-        range.last().sequenceNumber(),
-        consumer.source().persistenceId(range.key()),
-        range.last().writer());
+    return sql.arguments(values(consumer, range));
+  }
+
+  private static Object[] values(RegisteredConsumer consumer, Acknowledgement range) {
+    return new Object[] {
+      consumer.id(),
+      consumer.source().partitionOf(range.key()),
+      range.key(),
+      range.first(),
+      range.last().sequenceNumber(),
+      consumer.source().persistenceId(range.key()),
+      range.last().writer()
+    };
   }
 }
