@@ -21,6 +21,9 @@ final class AwaitedKey {
     }
   }
 
+  /** The maximum time for which the first check waits for this node's own delivery of the key. */
+  private static final Duration LOCAL_WAIT = Duration.ofMillis(50);
+
   private final Request request;
 
   /**
@@ -42,6 +45,11 @@ final class AwaitedKey {
     String key = request.key();
     if (!ColumnValues.isStorable(key)) {
       return true;
+    }
+    if (state.isApplying(key)
+        && elapsed.compareTo(LOCAL_WAIT) < 0
+        && elapsed.multipliedBy(4).compareTo(request.timeout()) < 0) {
+      return false;
     }
     RegisteredConsumer consumer = state.activeConsumer();
     PendingKey pending = state.consumers().firstPending(consumer, List.of(key)).get(key);

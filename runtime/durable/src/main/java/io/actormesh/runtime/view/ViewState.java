@@ -7,6 +7,9 @@ import io.actormesh.runtime.state.view.ViewStore;
 import io.actormesh.runtime.state.view.ViewTable;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,7 @@ final class ViewState {
 
   private final ViewTable table;
   private final Supplier<StateDatabase> database;
+  private final Set<String> applying = ConcurrentHashMap.newKeySet();
   private volatile Snapshot snapshot = ABSENT;
 
   ViewState(ViewTable table, Supplier<StateDatabase> database) {
@@ -41,6 +45,17 @@ final class ViewState {
 
   ConsumerStore consumers() {
     return database.get().consumers();
+  }
+
+  /** Records that this node applies events of a key until a stage completes. */
+  void onApplying(String key, CompletionStage<?> until) {
+    applying.add(key);
+    var unused = until.whenComplete((done, failure) -> applying.remove(key));
+  }
+
+  /** Returns a hint that a key has pending events. It can be wrong after a timed-out delivery. */
+  boolean isApplying(String key) {
+    return applying.contains(key);
   }
 
   ViewStatus status() {

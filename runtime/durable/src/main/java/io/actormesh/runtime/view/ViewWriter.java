@@ -53,6 +53,7 @@ final class ViewWriter implements EventProcessor {
       return CompletableFuture.completedFuture(Done.getInstance());
     }
     CompletableFuture<Done> result = new CompletableFuture<>();
+    updates.state().onApplying(batch.key(), result);
     addUnread(new Delivery(batch, batch.first(), false, result));
     return result;
   }
