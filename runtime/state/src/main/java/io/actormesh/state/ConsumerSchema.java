@@ -113,7 +113,8 @@ final class ConsumerSchema {
 
   /**
    * The function that marks new events as pending. Services without consumers pay for its first
-   * query, which is cheaper than starting the INSERT.
+   * query, which is cheaper than starting the INSERT. The offset keeps PostgreSQL from computing
+   * the partition again for each consumer of a source.
    */
   private static final String CAPTURE_FUNCTION =
       """
@@ -126,14 +127,17 @@ final class ConsumerSchema {
         END IF;
         INSERT INTO @schema.actormesh_pending
             (consumer_id, partition_id, entity_key, first_number, last_number, since)
-          SELECT c.id,
-              @schema.actormesh_partition(substr(e.id, length(c.id_prefix) + 1), c.partitions),
-              substr(e.id, length(c.id_prefix) + 1), e.lowest, e.highest, coalesce(e.since, 0)
-            FROM (SELECT {persistenceId} AS id, min({sequenceNumber}) AS lowest,
-                max({sequenceNumber}) AS highest, min({writeTimestamp}) AS since
-              FROM inserted GROUP BY 1) e
-            JOIN @schema.actormesh_consumer c
-              ON starts_with(e.id, c.id_prefix) AND c.name IS NOT NULL;
+          SELECT unnest(ids), part, entity, lowest, highest, since FROM (
+            SELECT c.ids, substr(e.id, length(c.id_prefix) + 1) AS entity,
+                @schema.actormesh_partition(substr(e.id, length(c.id_prefix) + 1), c.partitions) AS part,
+                e.lowest, e.highest, coalesce(e.since, 0) AS since
+              FROM (SELECT {persistenceId} AS id, min({sequenceNumber}) AS lowest,
+                  max({sequenceNumber}) AS highest, min({writeTimestamp}) AS since
+                FROM inserted GROUP BY 1) e
+              JOIN (SELECT id_prefix, partitions, array_agg(id) AS ids
+                FROM @schema.actormesh_consumer WHERE name IS NOT NULL GROUP BY 1, 2) c
+                ON starts_with(e.id, c.id_prefix)
+              OFFSET 0) captured;
         RETURN NULL;
       END $$\
       """;
