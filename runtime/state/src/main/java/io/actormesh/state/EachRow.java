@@ -58,14 +58,19 @@ final class EachRow {
 
   /** Returns a change of one pending row, which is a deletion if {@code set} is null. */
   static EachRow change(Database database, String types, @Nullable String set, String where) {
-    String action =
-        set == null ? "DELETE FROM actormesh_pending" : "UPDATE actormesh_pending SET " + set;
+    return change(database, "actormesh_pending", types, set, where);
+  }
+
+  /** Returns a change of one row of a table, which is a deletion if {@code set} is null. */
+  static EachRow change(
+      Database database, String table, String types, @Nullable String set, String where) {
+    String action = set == null ? "DELETE FROM " + table : "UPDATE " + table + " SET " + set;
     return new EachRow(
         database,
         types,
         action + " WHERE " + where,
         (action + (set == null ? " USING" : " FROM"))
-            + " @batch, LATERAL (SELECT ctid AS address FROM actormesh_pending"
+            + (" @batch, LATERAL (SELECT ctid AS address FROM " + table)
             + (" WHERE " + where + " LIMIT 1 FOR UPDATE SKIP LOCKED) r")
             + " WHERE ctid = r.address RETURNING k.place");
   }

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
- * A statement that refers to its parameters as {@code ?1} to {@code ?9}, so that it can use a
- * parameter several times. JDBC has only positional parameters.
+ * A statement that refers to its parameters as {@code ?1}, {@code ?2} and so on, so that it can use
+ * a parameter several times. JDBC has only positional parameters.
  */
 final class NumberedSql {
 

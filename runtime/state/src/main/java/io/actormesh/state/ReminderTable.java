@@ -6,6 +6,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.ReminderStore;
+import io.actormesh.state.ReminderChanges.Change;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -29,14 +31,6 @@ final class ReminderTable implements ReminderStore {
 
   private static final String OF_SERVICE = " WHERE service = ?";
   private static final String BY_NAME = " AND actor_key = ? AND name = ?";
-
-  /**
-   * A SQL condition that matches a reminder only if the actor has not rescheduled the reminder
-   * since the row was read. The addition excludes the index on {@code next_try}, in which any
-   * number of reminders can be equal.
-   */
-  private static final String UNCHANGED =
-      BY_NAME + " AND due = ? AND next_try + 0 = ? AND every = ?";
 
   private static final String COLUMNS =
       "service, actor_key, name, due, every, next_try, failures, message_type";
@@ -91,11 +85,16 @@ final class ReminderTable implements ReminderStore {
 
   private static final int MAX_CONNECTIONS = 4;
 
+  /** The maximum number of changes in one statement. */
+  private static final int MAX_CHANGES = 128;
+
   private final String storeId;
   private final Database database;
   private final HikariDataSource pool;
   private final NodeSignals signals;
   private final Runnable trim;
+  private final ReminderChanges changes;
+  private final BatchQueue<Change> batches;
 
   private ReminderTable(
       String storeId,
@@ -108,6 +107,13 @@ final class ReminderTable implements ReminderStore {
     this.storeId = storeId;
     this.database = database;
     this.pool = pool;
+    this.changes = new ReminderChanges(database);
+    boolean postgres = database == Database.POSTGRESQL;
+    this.batches =
+        new BatchQueue<>(
+            all -> CompletableFuture.completedFuture(all).thenApply(this::apply),
+            postgres ? 1 : MAX_CONNECTIONS,
+            postgres ? MAX_CHANGES : 1);
   }
 
   /** Creates a reminder table whose pool opens connections only on demand. */
@@ -380,29 +386,21 @@ final class ReminderTable implements ReminderStore {
 
   @Override
   public void compareAndSet(StoredReminder reminder, @Nullable StoredReminder next) {
-    String sql;
-    List<Object> values = new ArrayList<>();
-    if (next == null) {
-      sql = "DELETE FROM " + NAME + ofServiceByKey(database) + UNCHANGED;
-    } else {
-      sql =
-          "UPDATE "
-              + NAME
-              + " SET due = ?, every = ?, next_try = ?, failures = ?"
-              + ofServiceByKey(database)
-              + UNCHANGED;
-      values.addAll(
-          List.of(next.dueMillis(), next.everyMillis(), next.tryMillis(), next.failures()));
-    }
-    values.addAll(
-        List.of(
-            reminder.service(),
-            reminder.key(),
-            reminder.name(),
-            reminder.dueMillis(),
-            reminder.tryMillis(),
-            reminder.everyMillis()));
-    var unused = run(connection -> Jdbc.update(connection, sql, values.toArray()));
+    var unused = apply(List.of(new Change(reminder, next)));
+  }
+
+  @Override
+  public CompletionStage<?> compareAndSetInBatch(
+      StoredReminder reminder, @Nullable StoredReminder next) {
+    return batches.add("", List.of(new Change(reminder, next)));
+  }
+
+  private boolean apply(List<Change> all) {
+    return run(
+        connection -> {
+          changes.apply(connection, all);
+          return true;
+        });
   }
 
   @Override

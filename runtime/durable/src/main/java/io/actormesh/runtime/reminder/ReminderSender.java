@@ -422,16 +422,22 @@ public final class ReminderSender<C> {
       Lane lane, StoredReminder reminder, Supplier<@Nullable StoredReminder> next) {
     attempts.incrementAndGet();
     writing.incrementAndGet();
-    try {
-      if (!window.isDiscarded(reminder.key(), reminder.name())) {
-        store.compareAndSet(reminder, next.get());
-      }
-    } catch (RuntimeException e) {
-      LOG.debug("Failed to update reminder {}; it will be sent again", reminder.name(), e);
-    } finally {
-      writing.decrementAndGet();
-      window.release(reminder.key(), reminder.name());
+    var unused =
+        CompletableFuture.completedFuture(reminder)
+            .thenCompose(
+                it ->
+                    window.isDiscarded(it.key(), it.name())
+                        ? CompletableFuture.completedStage(true)
+                        : store.compareAndSetInBatch(it, next.get()).thenApply(done -> true))
+            .whenComplete((done, failure) -> onStored(lane, reminder, failure));
+  }
+
+  private void onStored(Lane lane, StoredReminder reminder, @Nullable Throwable failure) {
+    if (failure != null) {
+      LOG.debug("Failed to update reminder {}; it will be sent again", reminder.name(), failure);
     }
+    writing.decrementAndGet();
+    window.release(reminder.key(), reminder.name());
     // To reduce the number of queries, a lane is refilled only when half of its slots are
     // free. The express lane has so few slots that it is refilled after each delivery.
     if (hasBacklog && (lane == Lane.EXPRESS || isHalfFree(lane))) {

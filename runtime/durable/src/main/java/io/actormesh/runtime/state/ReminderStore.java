@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -178,6 +179,12 @@ public interface ReminderStore extends AutoCloseable {
    * @param next the rescheduled reminder, or null to delete the reminder
    */
   void compareAndSet(StoredReminder reminder, @Nullable StoredReminder next);
+
+  /**
+   * Acts like {@link #compareAndSet}, but may share a statement with concurrent calls. It either
+   * blocks, or leaves the change to another caller's thread.
+   */
+  CompletionStage<?> compareAndSetInBatch(StoredReminder reminder, @Nullable StoredReminder next);
 
   /**
    * Stores reminders of one service, and returns the reminders that their keys had before.
