@@ -14,6 +14,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.runtime.config.SpoolSettings;
 import io.actormesh.runtime.contract.FormFile;
+import io.actormesh.runtime.ingress.form.BodyChunks;
 import io.actormesh.runtime.ingress.form.FormReader;
 import io.actormesh.runtime.ingress.form.Spool;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
@@ -32,7 +33,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.stream.SystemMaterializer;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
@@ -358,12 +358,8 @@ class SpooledUploadsTest {
 
   private static CompletableFuture<Form> readForm(String type, String body) {
     Spool spool = new Spool(new SpoolSettings(directory, 0), Runnable::run);
-    return new FormReader(
-            spool,
-            SystemMaterializer.get(ingress.system).materializer(),
-            1_000,
-            Duration.ofSeconds(60))
-        .read(Source.single(ByteString.fromString(body, ISO_8859_1)), type, size -> {})
+    return new FormReader(spool, 1_000, Duration.ofSeconds(60))
+        .read(BodyChunks.of(ByteString.fromString(body, ISO_8859_1)), type, size -> {})
         .form()
         .toCompletableFuture();
   }

@@ -2,16 +2,14 @@ package io.actormesh.runtime.ingress.application;
 
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.ingress.form.BodyChunks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import org.apache.pekko.stream.javadsl.SinkQueueWithCancel;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -19,12 +17,10 @@ import org.apache.pekko.util.ByteString;
  * {@link Upload} ends a stalled body. Only {@link #close} is thread-safe.
  */
 final class BodyInput extends InputStream {
-  private final SinkQueueWithCancel<ByteString> chunks;
+  private final BodyChunks chunks;
   private ByteBuffer current = ByteBuffer.allocate(0);
-  private CompletionStage<Optional<ByteString>> last =
-      CompletableFuture.completedFuture(Optional.of(ByteString.emptyByteString()));
 
-  BodyInput(SinkQueueWithCancel<ByteString> chunks) {
+  BodyInput(BodyChunks chunks) {
     this.chunks = chunks;
   }
 
@@ -46,14 +42,20 @@ final class BodyInput extends InputStream {
 
   /** Returns false at the end of the body. The end and a failure repeat on every later read. */
   private boolean fill() throws IOException {
-    while (!current.hasRemaining()) {
-      if (await(last).isEmpty()) {
-        return false;
-      }
-      last = chunks.pull();
-      current = await(last).map(ByteString::asByteBuffer).orElse(current);
+    if (!current.hasRemaining()) {
+      current = await(chunks.next()).map(ByteString::asByteBuffer).orElse(current);
     }
-    return true;
+    return current.hasRemaining();
+  }
+
+  /** Copies the bytes at most once, where the inherited method copies them twice. */
+  @Override
+  public byte[] readAllBytes() throws IOException {
+    ByteString all = ByteString.fromByteBuffer(current);
+    for (var chunk = await(chunks.next()); chunk.isPresent(); chunk = await(chunks.next())) {
+      all = all.concat(chunk.get());
+    }
+    return all.toArrayUnsafe();
   }
 
   /** Waits for a part of the body. */

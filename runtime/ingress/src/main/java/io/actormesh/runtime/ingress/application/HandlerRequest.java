@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.application;
 import io.actormesh.runtime.ingress.Form;
 import io.actormesh.runtime.ingress.HttpCaller;
 import io.actormesh.runtime.ingress.RouteRequest;
+import io.actormesh.runtime.ingress.form.BodyChunks;
 import io.actormesh.runtime.ingress.form.FormReader;
 import io.actormesh.runtime.ingress.form.FormText;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
@@ -16,14 +17,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.scaladsl.model.EntityStreamSizeException;
-import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /** The request that a plain handler receives. */
@@ -112,8 +110,7 @@ final class HandlerRequest implements RouteRequest {
 
   @Override
   public InputStream body(long maxBytes) {
-    var queue = Sink.<ByteString>queue().addAttributes(Attributes.inputBuffer(2, 2));
-    BodyInput opened = new BodyInput(takeBody(maxBytes).runWith(queue, context.system()));
+    BodyInput opened = new BodyInput(takeBody(maxBytes));
     input = opened;
     request.onEnd(opened::close);
     return opened;
@@ -140,7 +137,7 @@ final class HandlerRequest implements RouteRequest {
     }
   }
 
-  private Source<ByteString, ?> takeBody(long maxBytes) {
+  private BodyChunks takeBody(long maxBytes) {
     if (maxBytes < 0) {
       throw new IllegalArgumentException("maxBytes: " + maxBytes + " (expected: >= 0)");
     }
@@ -149,14 +146,21 @@ final class HandlerRequest implements RouteRequest {
       throw new IllegalStateException(
           "The request body has already been read. Read it once, and keep the result");
     }
+    if (request.exchange.request.entity() instanceof HttpEntity.Strict whole) {
+      return whole.getData().size() > maxBytes
+          ? BodyChunks.rejected(tooLarge(maxBytes))
+          : BodyChunks.of(whole.getData());
+    }
+    return context.bodies.chunks(
+        http.entity()
+            .withSizeLimit(maxBytes)
+            .getDataBytes()
+            .mapError(EntityStreamSizeException.class, exceeded -> tooLarge(maxBytes)));
+  }
+
+  private InvalidRequestException tooLarge(long maxBytes) {
     int maxBody = context.settings().requests().maxBody();
-    return http.entity()
-        .withSizeLimit(maxBytes)
-        .getDataBytes()
-        .mapError(
-            EntityStreamSizeException.class,
-            exceeded ->
-                new InvalidRequestException(RouteFailures.tooLarge(maxBytes, maxBody, true)));
+    return new InvalidRequestException(RouteFailures.tooLarge(maxBytes, maxBody, true));
   }
 
   private @Nullable String contentType() {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.form.BodyChunks;
 import io.actormesh.runtime.ingress.form.FormParts;
 import io.actormesh.runtime.ingress.form.FormReader;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
@@ -26,8 +27,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import org.apache.pekko.NotUsed;
-import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** Decodes the messages of requests whose body is a form or a raw body. Thread-safe. */
@@ -113,7 +112,7 @@ final class FormRequests {
     BodyValues values = new BodyValues(route, exchange.request);
     CompletionStage<?> parsed = CompletableFuture.completedFuture(values);
     if (isMultipart(exchange, route)) {
-      Source<ByteString, NotUsed> bytes = Source.single(ByteString.fromArrayUnsafe(body));
+      BodyChunks bytes = BodyChunks.of(ByteString.fromArrayUnsafe(body));
       parsed = readParts(exchange, bytes, values, size -> {}).form().thenAccept(values::addAll);
     } else {
       values.addBody(body, exchange.client().contentType());
@@ -135,8 +134,7 @@ final class FormRequests {
       checkRoom(exchange, route);
     }
     AtomicLong size = new AtomicLong();
-    Source<ByteString, NotUsed> body =
-        exchange.metered(bodies.limitedBytes(exchange, bodyLimit(route), () -> true), size);
+    BodyChunks body = meteredChunks(exchange, bodyLimit(route), size);
     String type = exchange.client().contentType();
     exchange.bodyConsumed = true;
     permits.release(exchange);
@@ -167,6 +165,17 @@ final class FormRequests {
         });
   }
 
+  private BodyChunks meteredChunks(RequestExchange exchange, OptionalLong limit, AtomicLong size) {
+    ByteString whole = bodies.whole(exchange, limit);
+    if (whole == null) {
+      return bodies.chunks(
+          exchange.metered(bodies.limitedBytes(exchange, limit, () -> true), size));
+    }
+    size.set(whole.size());
+    exchange.recordBytes(whole.size());
+    return BodyChunks.of(whole);
+  }
+
   private <C> C decode(
       RequestExchange exchange,
       Route<C> route,
@@ -181,10 +190,7 @@ final class FormRequests {
   }
 
   private FormReader.Reading<FormParts> readParts(
-      RequestExchange exchange,
-      Source<ByteString, ?> body,
-      BodyValues values,
-      LongConsumer reserve) {
+      RequestExchange exchange, BodyChunks body, BodyValues values, LongConsumer reserve) {
     return forms.readParts(
         body, requireNonNull(exchange.client().contentType()), values::storageOf, reserve);
   }

@@ -254,6 +254,7 @@ final class StreamRequestHandler {
     return endOnFailure(
         openStream,
         () -> {
+          bodies.reserveFields(exchange, 0);
           if (ndjson) {
             Source<Object, NotUsed> elements = body.elements(bodies, messages, exchange, route);
             C message = messages.read(route, NO_BODY, parameters, elements);
@@ -263,7 +264,7 @@ final class StreamRequestHandler {
                 new Upload<>(
                     message,
                     () -> {
-                      bodies.discardElements(elements);
+                      bodies.discardElements(request, elements);
                       return CompletableFuture.completedFuture(true);
                     }));
           }

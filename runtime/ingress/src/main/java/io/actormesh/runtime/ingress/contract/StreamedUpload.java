@@ -3,6 +3,7 @@ package io.actormesh.runtime.ingress.contract;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.ingress.contract.FormRequests.Upload;
+import io.actormesh.runtime.ingress.form.BodyChunks;
 import io.actormesh.runtime.ingress.form.BodyPart;
 import io.actormesh.runtime.ingress.form.FormParts;
 import io.actormesh.runtime.ingress.form.PartReader;
@@ -16,15 +17,15 @@ import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.stream.ClientStreamException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.stream.Materializer;
-import org.apache.pekko.stream.SystemMaterializer;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /** One request whose form or raw body supplies the stream of a message. */
 final class StreamedUpload<C> {
@@ -34,7 +35,11 @@ final class StreamedUpload<C> {
   private final Route<C> route;
   private final Map<String, List<String>> parameters;
   private final CompletableFuture<Object> bodyFailure;
-  private final Source<ByteString, NotUsed> body;
+
+  /** The stream of the body, or null if the body has arrived whole. */
+  private final @Nullable Source<ByteString, NotUsed> source;
+
+  private final BodyChunks body;
   private final PartReader reader;
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
@@ -64,17 +69,19 @@ final class StreamedUpload<C> {
     this.route = route;
     this.parameters = parameters;
     this.bodyFailure = bodyFailure;
-    this.body =
-        context.bodies.limitedBytes(
-            exchange,
-            route.request().bodyLimit(context.settings().requests().maxBody()),
-            paced::get);
-    Materializer materializer = SystemMaterializer.get(context.system()).materializer();
+    OptionalLong limit = route.request().bodyLimit(context.settings().requests().maxBody());
+    ByteString whole = context.bodies.whole(exchange, limit);
+    if (whole == null) {
+      this.source = context.bodies.limitedBytes(exchange, limit, paced::get);
+      this.body = context.bodies.chunks(source);
+    } else {
+      this.source = null;
+      this.body = BodyChunks.of(whole);
+    }
     this.reader =
         route.request().isForm()
-            ? PartReader.ofMultipart(
-                body, requireNonNull(exchange.client().contentType()), materializer)
-            : PartReader.ofRawBody(body, materializer);
+            ? PartReader.ofMultipart(body, requireNonNull(exchange.client().contentType()))
+            : PartReader.ofRawBody(body);
   }
 
   /**
@@ -142,12 +149,12 @@ final class StreamedUpload<C> {
   }
 
   private Source<Object, NotUsed> chunks(StreamedFile file, OpenStream stream) {
-    return (route.request().isForm() ? partChunks(file) : rawChunks())
+    return (route.request().isForm() || source == null ? partChunks(file) : rawChunks(source))
         .map(bytes -> toElement(bytes, stream))
         .via(stream.throttle());
   }
 
-  private Source<ByteString, NotUsed> rawChunks() {
+  private Source<ByteString, NotUsed> rawChunks(Source<ByteString, NotUsed> arriving) {
     RawUpload upload =
         new RawUpload(
             context.bodies.maxDiscardedBytes(),
@@ -157,7 +164,7 @@ final class StreamedUpload<C> {
     return Source.<ByteString, NotUsed>fromMaterializer(
             (materializer, attributes) ->
                 claimed.compareAndSet(false, true)
-                    ? PartReader.combined(body)
+                    ? PartReader.combined(arriving)
                         .via(upload)
                         .mapMaterializedValue(value -> NotUsed.getInstance())
                     : Source.failed(unavailable()))
@@ -202,8 +209,7 @@ final class StreamedUpload<C> {
 
   private void discardRest() {
     var unused =
-        reader
-            .discard(
+        body.discard(
                 context.bodies.maxDiscardedBytes(), context.settings().requests().bodyTimeout())
             .whenComplete((done, failure) -> ended.complete(true));
   }

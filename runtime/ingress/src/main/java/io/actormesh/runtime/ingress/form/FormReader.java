@@ -21,9 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import org.apache.pekko.stream.Materializer;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /** Reads whole forms. Thread-safe. */
@@ -46,15 +43,14 @@ public final class FormReader {
   }
 
   private final Spool spool;
-  private final Materializer materializer;
+
   private final long maxDiscardedBytes;
   private final Duration discardTimeout;
 
   /** Creates a reader that discards the rest of a rejected form within the given limits. */
-  public FormReader(
-      Spool spool, Materializer materializer, long maxDiscardedBytes, Duration discardTimeout) {
+  public FormReader(Spool spool, long maxDiscardedBytes, Duration discardTimeout) {
     this.spool = spool;
-    this.materializer = materializer;
+
     this.maxDiscardedBytes = maxDiscardedBytes;
     this.discardTimeout = discardTimeout;
   }
@@ -72,8 +68,7 @@ public final class FormReader {
    *
    * @param reserve receives the size of the fields so far, and throws if they do not fit
    */
-  public Reading<Form> read(
-      Source<ByteString, ?> body, @Nullable String contentType, LongConsumer reserve) {
+  public Reading<Form> read(BodyChunks body, @Nullable String contentType, LongConsumer reserve) {
     Map<String, List<String>> fields = new LinkedHashMap<>();
     Map<String, List<FormFile>> files = new LinkedHashMap<>();
     if (isMultipart(contentType)) {
@@ -107,29 +102,29 @@ public final class FormReader {
 
   /** Reads the parts of a multipart form. */
   public Reading<FormParts> readParts(
-      Source<ByteString, ?> body,
+      BodyChunks body,
       String contentType,
       Function<BodyPart.Start, FormParts.Storage> storage,
       LongConsumer reserve) {
     PartReader reader;
     try {
-      reader = PartReader.ofMultipart(body, contentType, materializer);
+      reader = PartReader.ofMultipart(body, contentType);
     } catch (InvalidRequestException noBoundary) {
-      return reading(PartReader.ofRawBody(body, materializer), failedFuture(noBoundary), () -> {});
+      return reading(body, failedFuture(noBoundary), () -> {});
     }
     SpoolFile file = spool.newFile();
     FormParts parts = new FormParts(reader, file, storage, reserve);
-    return reading(reader, parts.readAll().thenApply(end -> parts), file::close);
+    return reading(body, parts.readAll().thenApply(end -> parts), file::close);
   }
 
   /** Reads a raw body as the only file of a form. */
   public Reading<FormParts> readFile(
-      Source<ByteString, ?> body, @Nullable String contentType, LongConsumer reserve) {
-    PartReader reader = PartReader.ofRawBody(body, materializer);
+      BodyChunks body, @Nullable String contentType, LongConsumer reserve) {
+    PartReader reader = PartReader.ofRawBody(body);
     SpoolFile file = spool.newFile();
     FormParts parts = new FormParts(reader, file, any -> FormParts.Storage.FILE, reserve);
     return reading(
-        reader,
+        body,
         completedFuture(new BodyPart.Start("", "", contentType))
             .thenCompose(parts::collect)
             .thenApply(end -> parts),
@@ -137,8 +132,8 @@ public final class FormReader {
   }
 
   /** Reads a body into memory. */
-  public Reading<byte[]> readBytes(Source<ByteString, ?> body, LongConsumer reserve) {
-    PartReader reader = PartReader.ofRawBody(body, materializer);
+  public Reading<byte[]> readBytes(BodyChunks body, LongConsumer reserve) {
+    PartReader reader = PartReader.ofRawBody(body);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     Function<BodyPart, Optional<byte[]>> collect =
         event -> {
@@ -149,7 +144,7 @@ public final class FormReader {
           bytes.writeBytes(data.bytes().toArrayUnsafe());
           return Optional.empty();
         };
-    return reading(reader, Stages.repeat(() -> reader.next().thenApply(collect)), () -> {});
+    return reading(body, Stages.repeat(() -> reader.next().thenApply(collect)), () -> {});
   }
 
   private static InvalidRequestException unsupported(String type) {
@@ -165,19 +160,18 @@ public final class FormReader {
                 + ")."));
   }
 
-  private <T> Reading<T> reading(PartReader reader, CompletionStage<T> form, Runnable deleteFiles) {
+  private <T> Reading<T> reading(BodyChunks body, CompletionStage<T> form, Runnable deleteFiles) {
     return new Reading<>(
         form.exceptionallyCompose(
             failure -> {
               deleteFiles.run();
               // Many clients lose a response that arrives while they are still sending.
-              return reader
-                  .discard(maxDiscardedBytes, discardTimeout)
+              return body.discard(maxDiscardedBytes, discardTimeout)
                   .handle((done, ignored) -> failure)
                   .thenCompose(CompletableFuture::failedFuture);
             }),
         () -> {
-          reader.cancel();
+          body.cancel();
           deleteFiles.run();
         });
   }

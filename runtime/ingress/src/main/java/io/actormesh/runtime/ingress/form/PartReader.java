@@ -5,15 +5,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.ingress.problem.BodyProblems;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.NotUsed;
-import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.Materializer;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.SinkQueueWithCancel;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -30,23 +24,17 @@ public final class PartReader {
       Attributes.createLogLevels(
           Attributes.logLevelOff(), Attributes.logLevelOff(), Attributes.logLevelOff());
 
-  private final Source<ByteString, ?> body;
+  private final BodyChunks body;
   private final @Nullable MultipartParser parser;
-  private final Materializer materializer;
-  private @Nullable SinkQueueWithCancel<ByteString> queue;
-  private CompletionStage<Optional<ByteString>> previous =
-      completedFuture(Optional.of(ByteString.emptyByteString()));
 
-  private PartReader(
-      Source<ByteString, ?> body, @Nullable MultipartParser parser, Materializer materializer) {
+  private PartReader(BodyChunks body, @Nullable MultipartParser parser) {
     this.body = body;
     this.parser = parser;
-    this.materializer = materializer;
   }
 
   /** Returns a reader whose events are the bytes of the body and its end. */
-  public static PartReader ofRawBody(Source<ByteString, ?> body, Materializer materializer) {
-    return new PartReader(body, null, materializer);
+  public static PartReader ofRawBody(BodyChunks body) {
+    return new PartReader(body, null);
   }
 
   /**
@@ -54,9 +42,8 @@ public final class PartReader {
    *
    * @throws InvalidRequestException if the content type has no boundary
    */
-  public static PartReader ofMultipart(
-      Source<ByteString, ?> body, String contentType, Materializer materializer) {
-    return new PartReader(body, new MultipartParser(contentType), materializer);
+  public static PartReader ofMultipart(BodyChunks body, String contentType) {
+    return new PartReader(body, new MultipartParser(contentType));
   }
 
   /** Returns the next event. The caller must wait for it before it requests another one. */
@@ -84,25 +71,12 @@ public final class PartReader {
     return Optional.empty();
   }
 
-  /** Returns the next bytes, or empty at the end. The first call starts to read the body. */
-  private synchronized CompletionStage<Optional<ByteString>> pull() {
-    if (queue == null) {
-      queue =
-          combined(body)
-              .runWith(
-                  Sink.<ByteString>queue().addAttributes(Attributes.inputBuffer(1, 1)),
-                  materializer);
-    }
-    SinkQueueWithCancel<ByteString> started = queue;
-    // The queue permits one pull at a time, and a canceled reader may have left one pending.
-    previous =
-        previous
-            .thenCompose(last -> last.isEmpty() ? completedFuture(last) : started.pull())
-            .exceptionally(
-                failure -> {
-                  throw translate(failure);
-                });
-    return previous;
+  private CompletionStage<Optional<ByteString>> pull() {
+    return body.next()
+        .exceptionally(
+            failure -> {
+              throw translate(failure);
+            });
   }
 
   /**
@@ -120,22 +94,5 @@ public final class PartReader {
     return cause instanceof InvalidRequestException known
         ? known
         : new InvalidRequestException(BodyProblems.of(cause));
-  }
-
-  /** Reads the rest of the body up to the limits, so that the client can receive its response. */
-  public CompletionStage<?> discard(long maxBytes, Duration timeout) {
-    return Source.unfoldAsync(
-            NotUsed.getInstance(),
-            none -> pull().thenApply(chunk -> chunk.map(bytes -> Pair.create(none, bytes))))
-        .limitWeighted(maxBytes, bytes -> (long) bytes.size())
-        .completionTimeout(timeout)
-        .runWith(Sink.ignore(), materializer)
-        .whenComplete((done, failure) -> cancel());
-  }
-
-  public synchronized void cancel() {
-    if (queue != null) {
-      queue.cancel();
-    }
   }
 }

@@ -12,6 +12,7 @@ import org.apache.pekko.http.scaladsl.coding.Coders;
 import org.apache.pekko.http.scaladsl.model.EntityStreamException;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /** Decompresses request bodies according to their {@code Content-Encoding} header. */
 final class BodyCoding {
@@ -42,20 +43,17 @@ final class BodyCoding {
    * Decompresses a complete body. A body that is not compressed is returned unchanged.
    *
    * @param limit the maximum size of the decompressed body, in bytes
-   * @throws InvalidRequestException if the decompressed body exceeds the limit, or the body cannot
-   *     be decompressed
+   * @return the body, or null if it exceeds the limit when it is decompressed
+   * @throws InvalidRequestException if the body cannot be decompressed
    */
-  static byte[] decompress(RequestHead head, byte[] body, int limit) {
+  static byte @Nullable [] decompress(RequestHead head, byte[] body, int limit) {
     if (body.length == 0 || !isEncoded(head)) {
       return body;
     }
     try {
       byte[] decompressed =
           CompressedBodies.decompress(String.valueOf(head.encoding()), body, limit + 1);
-      if (decompressed.length > limit) {
-        throw new InvalidRequestException(RequestBody.tooLarge(limit));
-      }
-      return decompressed;
+      return decompressed.length > limit ? null : decompressed;
     } catch (IOException e) {
       throw new InvalidRequestException(
           ProblemDetails.of(
@@ -90,7 +88,7 @@ final class BodyCoding {
     return "Failed to decompress the request body with Content-Encoding " + head.encoding();
   }
 
-  private static boolean isEncoded(RequestHead head) {
+  static boolean isEncoded(RequestHead head) {
     return head.encoding() != null && !head.encoding().equalsIgnoreCase("identity");
   }
 }

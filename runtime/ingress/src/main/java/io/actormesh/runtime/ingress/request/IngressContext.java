@@ -25,7 +25,6 @@ import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.stream.SystemMaterializer;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of an ingress that its {@linkplain IngressExtension extensions} use. */
@@ -68,11 +67,8 @@ public final class IngressContext {
     this.completion = completion;
     this.bodies = bodies;
     this.forms =
-        new FormReader(
-            spool,
-            SystemMaterializer.get(system).materializer(),
-            bodies.maxDiscardedBytes(),
-            settings.requests().bodyTimeout());
+        new FormReader(spool, bodies.maxDiscardedBytes(), settings.requests().bodyTimeout());
+
     this.streams = streams;
     this.reserve = new PriorityReserve(limiter);
     this.headerParser = new CallHeaderParser(settings);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.connection.RequestClient;
+import io.actormesh.runtime.ingress.form.BodyChunks;
 import io.actormesh.runtime.ingress.form.FormReader;
 import io.actormesh.runtime.ingress.form.UrlEncodedForm;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
@@ -180,6 +181,30 @@ public final class RequestBody {
   }
 
   /**
+   * Returns the decompressed body if it has arrived whole. Returns null if it must be read with
+   * {@link #limitedBytes}, because it is still arriving or expands beyond the buffers of a form.
+   *
+   * @throws InvalidRequestException if the body cannot be decompressed or exceeds the limit
+   */
+  public @Nullable ByteString whole(RequestExchange exchange, OptionalLong routeLimit) {
+    if (!(exchange.request.entity() instanceof HttpEntity.Strict strict)) {
+      return null;
+    }
+    byte[] body =
+        BodyCoding.decompress(
+            exchange.head, strict.getData().toArrayUnsafe(), FormReader.BUFFER_BYTES);
+    if (body != null && body.length > routeLimit.orElse(settings.requests().maxBody())) {
+      throw new InvalidRequestException(fileTooLarge(routeLimit));
+    }
+    return body == null ? null : ByteString.fromArrayUnsafe(body);
+  }
+
+  /** Returns a reader of the stream that {@link #limitedBytes} has returned. */
+  public BodyChunks chunks(Source<ByteString, ?> body) {
+    return BodyChunks.of(body, materializer);
+  }
+
+  /**
    * Returns the decompressed body as a stream that fails if it exceeds the limit or its client is
    * too slow.
    *
@@ -224,7 +249,10 @@ public final class RequestBody {
     reserveFields(exchange, fieldBytes, limit, buffers + formOverhead(exchange, fieldBytes));
   }
 
-  /** Reserves memory for the fields beside a streamed file. The stream limit bounds its buffers. */
+  /**
+   * Reserves memory for the fields beside a streamed argument, and for its body if that has arrived
+   * whole. The stream limit bounds the buffers of any other body.
+   */
   public void reserveFields(RequestExchange exchange, long fieldBytes) {
     reserveFields(exchange, fieldBytes, OptionalLong.empty(), 0);
   }
@@ -239,10 +267,18 @@ public final class RequestBody {
               : tooLarge(maxBody)
                   .withDetail("The fields of the form exceed the limit of " + maxBody + " bytes."));
     }
-    long bytes = BodyReservation.COPIES * fieldBytes + buffers;
+    long bytes = BodyReservation.COPIES * fieldBytes + buffers + wholeBytes(exchange);
     if (bytes > UNCOUNTED_BYTES && !reservation(exchange).tryResize(bytes)) {
       throw new InvalidRequestException(reservation(exchange).exhausted());
     }
+  }
+
+  /** Returns the maximum heap size of a body that has arrived whole, or 0 for any other body. */
+  private static long wholeBytes(RequestExchange exchange) {
+    return exchange.request.entity() instanceof HttpEntity.Strict strict
+        ? strict.getData().size()
+            + (BodyCoding.isEncoded(exchange.head) ? FormReader.BUFFER_BYTES : 0L)
+        : 0;
   }
 
   /** Reserves memory for the values that the JSON fields of a form are about to be decoded to. */
@@ -323,6 +359,9 @@ public final class RequestBody {
 
   private byte[] decompressAndReserve(RequestExchange exchange, byte[] body) {
     byte[] decompressed = BodyCoding.decompress(exchange.head, body, settings.requests().maxBody());
+    if (decompressed == null) {
+      throw new InvalidRequestException(tooLarge(settings.requests().maxBody()));
+    }
     long values =
         isJson(exchange.request.entity().getContentType())
             ? new JsonValueSize().add(ByteBuffer.wrap(decompressed))
@@ -463,8 +502,10 @@ public final class RequestBody {
    * Reads and discards a request stream that was never consumed, up to the limit on discarded
    * bytes.
    */
-  public void discardElements(Source<Object, NotUsed> elements) {
-    elements.runWith(Sink.cancelled(), materializer);
+  public void discardElements(HttpRequest request, Source<Object, NotUsed> elements) {
+    if (!isBuffered(request)) {
+      elements.runWith(Sink.cancelled(), materializer);
+    }
   }
 
   /** Returns the maximum number of bytes to discard, which is at least the size of one chunk. */
