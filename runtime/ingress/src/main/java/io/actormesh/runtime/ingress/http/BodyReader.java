@@ -1,8 +1,12 @@
 package io.actormesh.runtime.ingress.http;
 
+import io.actormesh.runtime.memory.BufferAccount;
+import io.actormesh.runtime.memory.BufferClaim;
 import io.netty.buffer.ByteBuf;
+import io.netty.util.concurrent.EventExecutor;
 import java.nio.channels.ClosedChannelException;
-import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
@@ -20,13 +24,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class BodyReader {
 
-  private final Executor loop;
+  /**
+   * How long a request waits for the rest of its body. Many clients write the headers and the body
+   * separately, and a stream costs several times as much CPU time as a short request.
+   */
+  private static final long WAIT_MILLIS = 10;
+
+  /** The maximum declared length of a body for which a request waits. */
+  private static final int MAX_AWAITED_BYTES = 256 * 1024;
+
+  /** The wait for the rest of the body, with the charge for the bytes that have arrived. */
+  private record Wait(Future<?> timer, BufferClaim memory) {}
+
+  private final EventExecutor loop;
   private final BodyPublisher.Input input;
   private ByteString buffered = ByteString.emptyByteString();
   private @Nullable BodyPublisher<ByteString> stream;
+  private @Nullable Wait wait;
   private boolean ended;
 
-  BodyReader(Executor loop, BodyPublisher.Input input) {
+  BodyReader(EventExecutor loop, BodyPublisher.Input input) {
     this.loop = loop;
     this.input = input;
   }
@@ -46,6 +63,34 @@ final class BodyReader {
     }
   }
 
+  /**
+   * Returns whether the request should wait for the rest of its body. Must be called after each
+   * read cycle until the request is dispatched.
+   *
+   * @param length the declared length, or at most 0 if it is unknown or the client awaits a
+   *     response
+   * @param dispatch dispatches the request if the rest does not arrive in time
+   */
+  boolean awaitsRest(long length, BufferAccount account, Runnable dispatch) {
+    if (length <= 0 || length > MAX_AWAITED_BYTES || account.budget().isUnderPressure()) {
+      return false;
+    }
+    if (wait == null) {
+      wait =
+          new Wait(loop.schedule(dispatch, WAIT_MILLIS, TimeUnit.MILLISECONDS), account.newClaim());
+    }
+    wait.memory().resize(buffered.size());
+    return true;
+  }
+
+  private void endWait() {
+    if (wait != null) {
+      wait.timer().cancel(false);
+      wait.memory().close();
+      wait = null;
+    }
+  }
+
   void end() {
     ended = true;
     if (stream != null) {
@@ -60,6 +105,7 @@ final class BodyReader {
 
   /** Fails an incomplete body stream because the connection or the HTTP/2 stream was closed. */
   void truncate() {
+    endWait();
     fail(ClosedChannelException::new);
   }
 
@@ -99,10 +145,12 @@ final class BodyReader {
    *     unknown
    */
   RequestEntity entity(ContentType type, long length) {
+    endWait();
     ByteString received = buffered;
     buffered = ByteString.emptyByteString();
     if (ended) {
-      return HttpEntities.create(type, received);
+      // Each reader would otherwise copy the chunks into its own array.
+      return HttpEntities.create(type, received.compact());
     }
     BodyPublisher<ByteString> rest = new BodyPublisher<>(loop, ByteString::size, input);
     stream = rest;

@@ -175,14 +175,24 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /**
-   * Dispatches the current request with the part of its body that has arrived. The rest of the body
-   * is streamed.
-   */
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
-    dispatch();
+    dispatchOrWait();
     context.fireChannelReadComplete();
+  }
+
+  /**
+   * Dispatches the current request with the part of its body that has arrived, unless the rest is
+   * likely to follow immediately. The body of a request that is dispatched earlier is streamed.
+   */
+  private void dispatchOrWait() {
+    if (head == null || body == null || state == State.CLOSING) {
+      return;
+    }
+    long length = HttpUtil.is100ContinueExpected(head) ? -1 : HttpUtil.getContentLength(head, -1L);
+    if (!body.awaitsRest(length, connection.client().buffers(), this::dispatch)) {
+      dispatch();
+    }
   }
 
   private void process(Object message) {
@@ -396,7 +406,7 @@ final class Http1Requests extends ChannelInboundHandlerAdapter {
         queuedMemory.add(-size(next));
         process(next);
       }
-      dispatch();
+      dispatchOrWait();
     } finally {
       processingQueued = false;
     }

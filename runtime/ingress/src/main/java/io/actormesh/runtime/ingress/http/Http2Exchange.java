@@ -123,10 +123,28 @@ final class Http2Exchange implements ResponseOutput, BodyPublisher.Input {
   }
 
   /**
+   * Dispatches the request, or returns false if the rest of its body is likely to follow
+   * immediately.
+   */
+  boolean tryDispatch() {
+    if (head != null
+        && open
+        && !expectsContinue
+        && body.awaitsRest(
+            head.getLong(HttpHeaderNames.CONTENT_LENGTH, -1L),
+            connection.client().buffers(),
+            this::dispatch)) {
+      return false;
+    }
+    dispatch();
+    return true;
+  }
+
+  /**
    * Dispatches the request with the part of its body that has arrived. Does nothing if the request
    * has already been dispatched.
    */
-  void dispatch() {
+  private void dispatch() {
     Http2Headers request = head;
     if (request == null || !open) {
       return;

@@ -50,8 +50,8 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
   private final Http2Connection.PropertyKey exchanges;
 
   /**
-   * The requests whose headers arrived in the current read cycle and whose bodies are still
-   * expected. They are dispatched at the end of the cycle.
+   * The requests whose bodies are still expected. Each is dispatched at the end of a read cycle, or
+   * when its wait for the body ends.
    */
   private final List<Http2Exchange> undispatched = new ArrayList<>();
 
@@ -139,10 +139,7 @@ final class Http2Requests extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
-    for (Http2Exchange exchange : undispatched) {
-      exchange.dispatch();
-    }
-    undispatched.clear();
+    undispatched.removeIf(Http2Exchange::tryDispatch);
     if (keepAlive != null) {
       keepAlive.onRead();
     }
