@@ -16,7 +16,6 @@ import io.actormesh.runtime.ingress.stream.NdjsonElements;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.throttle.share.Claimant;
 import io.actormesh.throttle.stream.ByteLimit;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -287,7 +286,7 @@ public final class RequestBody {
     long bytes = 0;
     for (List<String> field : fields) {
       for (String json : field) {
-        bytes += new JsonValueSize().add(UTF_8.encode(json));
+        bytes += new JsonValueSize().add(json.getBytes(UTF_8));
       }
     }
     if (bytes > UNCOUNTED_BYTES) {
@@ -364,7 +363,7 @@ public final class RequestBody {
     }
     long values =
         isJson(exchange.request.entity().getContentType())
-            ? new JsonValueSize().add(ByteBuffer.wrap(decompressed))
+            ? new JsonValueSize().add(decompressed)
             : 0;
     long size =
         (long) BodyReservation.COPIES * decompressed.length

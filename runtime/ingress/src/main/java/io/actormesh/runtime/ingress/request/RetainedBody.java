@@ -58,7 +58,7 @@ public final class RetainedBody {
     receivedBytes += chunk.size();
     chunkOverhead += BodyCollector.BYTES_PER_CHUNK;
     if (json && declaredBytes <= maxBody) {
-      valueOverhead = valueSize.add(chunk.asByteBuffer());
+      valueOverhead = valueSize.add(chunk.toArrayUnsafe());
     }
   }
 

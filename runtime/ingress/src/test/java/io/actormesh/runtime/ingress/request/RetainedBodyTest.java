@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.request;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -51,6 +52,23 @@ class RetainedBodyTest {
     receive(body, "\"" + "[".repeat(MAX_BODY / 2));
 
     assertThat(used()).isEqualTo(reserved);
+  }
+
+  @Test
+  void estimateOfValuesDoesNotDependOnTheChunks() {
+    Random random = new Random(1);
+    byte[] alphabet = "\"\"\\,,{[]}:a;¢Û\0".getBytes(UTF_8);
+    for (int round = 0; round < 2_000; round++) {
+      byte[] json = new byte[random.nextInt(80)];
+      var bytewise = new JsonValueSize();
+      long expected = 0;
+      for (int i = 0; i < json.length; i++) {
+        json[i] = alphabet[random.nextInt(alphabet.length)];
+        expected = bytewise.add(new byte[] {json[i]});
+      }
+
+      assertThat(new JsonValueSize().add(json)).isEqualTo(expected);
+    }
   }
 
   @Test
