@@ -89,11 +89,12 @@ public final class ApplicationRoutes {
         return runner.run(
             attached,
             () -> {},
-            (request, execution) -> {
+            execution -> {
               // The root route delivers the response. Callbacks on the returned stage would run on
               // the JDK's common pool.
               var unused =
-                  handler.apply(request.addAttribute(ATTEMPT, new Attempt(execution, unmatched)));
+                  handler.apply(
+                      execution.http().addAttribute(ATTEMPT, new Attempt(execution, unmatched)));
             });
       }
     };

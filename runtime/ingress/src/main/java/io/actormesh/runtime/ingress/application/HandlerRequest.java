@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The request that a plain handler receives. */
 final class HandlerRequest implements RouteRequest {
-  private final HttpRequest http;
+  private final RouteExecution execution;
   private final Map<String, String> parameters;
   private final ApplicationExchange request;
   private final IngressContext context;
@@ -35,21 +35,20 @@ final class HandlerRequest implements RouteRequest {
   private volatile @Nullable BodyInput input;
 
   HandlerRequest(
-      HttpRequest http,
+      RouteExecution execution,
       Map<String, String> parameters,
-      ApplicationExchange request,
       IngressContext context,
       ForwardedRequests forwarded) {
-    this.http = http;
+    this.execution = execution;
     this.parameters = parameters;
-    this.request = request;
+    this.request = execution.request();
     this.context = context;
     this.forwarded = forwarded;
   }
 
   @Override
   public HttpRequest http() {
-    return http;
+    return execution.http();
   }
 
   @Override
@@ -72,7 +71,9 @@ final class HandlerRequest implements RouteRequest {
       return Optional.ofNullable(contentType());
     }
     if (name.equalsIgnoreCase("content-length")) {
-      return http.entity().getContentLengthOption().stream().mapToObj(Long::toString).findAny();
+      return request.exchange.request.entity().getContentLengthOption().stream()
+          .mapToObj(Long::toString)
+          .findAny();
     }
     List<String> values = new ArrayList<>(1);
     for (HttpHeader header : request.exchange.request.getHeaders()) {
@@ -82,7 +83,7 @@ final class HandlerRequest implements RouteRequest {
     }
     if (values.isEmpty() && name.equalsIgnoreCase("host")) {
       // HTTP/2 sends the host as a part of the URI.
-      values.add(http.getUri().asScala().authority().toString());
+      values.add(request.exchange.request.getUri().asScala().authority().toString());
     }
     String separator = name.equalsIgnoreCase("cookie") ? "; " : ", ";
     return values.isEmpty() ? Optional.empty() : Optional.of(String.join(separator, values));
@@ -152,7 +153,8 @@ final class HandlerRequest implements RouteRequest {
           : BodyChunks.of(whole.getData());
     }
     return context.bodies.chunks(
-        http.entity()
+        http()
+            .entity()
             .withSizeLimit(maxBytes)
             .getDataBytes()
             .mapError(EntityStreamSizeException.class, exceeded -> tooLarge(maxBytes)));

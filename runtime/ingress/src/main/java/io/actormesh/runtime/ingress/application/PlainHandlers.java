@@ -1,6 +1,5 @@
 package io.actormesh.runtime.ingress.application;
 
-import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.ingress.auth.AccessRules;
 import io.actormesh.runtime.ingress.auth.GuardedRequest;
 import io.actormesh.runtime.ingress.auth.RouteAccess;
@@ -68,17 +67,15 @@ public final class PlainHandlers {
         return runner.run(
             attached,
             HandlerAdmission.admit(context, attached),
-            (request, execution) -> run(match, request, execution));
+            execution -> run(match, execution));
       }
     };
   }
 
-  private void run(HandlerTable.Match match, HttpRequest http, RouteExecution execution)
-      throws Exception {
-    var request =
-        new HandlerRequest(http, match.parameters(), execution.request(), context, forwarded);
-    MeshRequest origin = http.getAttribute(ApplicationExchange.REQUEST).orElseThrow();
-    CompletionStage<HttpResponse> stage = match.handler().code().handle(request, origin);
+  private void run(HandlerTable.Match match, RouteExecution execution) throws Exception {
+    var request = new HandlerRequest(execution, match.parameters(), context, forwarded);
+    CompletionStage<HttpResponse> stage =
+        match.handler().code().handle(request, execution.origin());
     var unused =
         stage.whenComplete(
             (response, failure) -> {

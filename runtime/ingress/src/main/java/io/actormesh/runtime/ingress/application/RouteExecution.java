@@ -31,11 +31,15 @@ final class RouteExecution {
   /** The streamed request body, or null if the body arrived together with the headers. */
   private final @Nullable Upload upload;
 
+  private final MeshRequest origin;
+  private @Nullable HttpRequest http;
+
   RouteExecution(
       RouteEnvironment environment, ApplicationExchange request, @Nullable Duration deadline) {
     this.environment = environment;
     this.request = request;
     this.timeout = new RouteTimeout(environment, request.startedNanos(), deadline, this::onTimeout);
+    this.origin = MeshRequest.from(() -> request.scope(timeout.deadlineNanos()));
     this.executor =
         ExecutionContext.fromExecutor(
             this::execute,
@@ -68,16 +72,34 @@ final class RouteExecution {
     timeout.schedule();
   }
 
-  /** Returns the request for the routes, or null if it timed out while it waited for a thread. */
-  @Nullable HttpRequest start() {
-    HttpRequest converted = RouteRequests.convert(request, upload, environment);
-    if (request.exchange.head.webSocket()) {
-      converted = UnsupportedWebSocket.addTo(converted, this::fail);
+  /**
+   * Marks the code as started. Returns false if the request timed out while it waited for a thread.
+   */
+  boolean tryStart() {
+    if (!environment.plain()) {
+      // An invalid request is rejected before the routes start.
+      var unused = http();
     }
+    return request.tryStart();
+  }
 
-    converted = TimeoutDirectiveAccess.addTo(converted, timeout);
-    MeshRequest value = MeshRequest.from(() -> request.scope(timeout.deadlineNanos()));
-    return request.tryStart() ? converted.addAttribute(ApplicationExchange.REQUEST, value) : null;
+  /** Returns the request as a value, to which clients can be bound. */
+  MeshRequest origin() {
+    return origin;
+  }
+
+  /** Returns the request in Pekko's model. Parsing its headers costs more than a short handler. */
+  synchronized HttpRequest http() {
+    if (http == null) {
+      HttpRequest converted = RouteRequests.convert(request, upload, environment);
+      if (request.exchange.head.webSocket()) {
+        converted = UnsupportedWebSocket.addTo(converted, this::fail);
+      }
+      http =
+          TimeoutDirectiveAccess.addTo(converted, timeout)
+              .addAttribute(ApplicationExchange.REQUEST, origin);
+    }
+    return http;
   }
 
   private void execute(Runnable task) {

@@ -22,7 +22,6 @@ import io.actormesh.throttle.Limiter.Outcome;
 import io.actormesh.throttle.Work;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +30,7 @@ final class RouteRunner {
 
   /** The code that passes a response or a failure to the execution. */
   interface Code {
-    void run(HttpRequest request, RouteExecution execution) throws Exception;
+    void run(RouteExecution execution) throws Exception;
   }
 
   private final IngressContext context;
@@ -111,9 +110,8 @@ final class RouteRunner {
     // Code that blocks beyond its timeout still retains the body.
     Runnable releaseBody = execution.request().holdBodyMemory();
     try {
-      HttpRequest request = execution.start();
-      if (request != null) {
-        code.run(request, execution);
+      if (execution.tryStart()) {
+        code.run(execution);
       }
     } catch (Exception failure) {
       execution.fail(failure);
