@@ -260,7 +260,7 @@ final class WebSocketHandler {
         .via(openStream.throttle());
   }
 
-  private Source<String, NotUsed> outgoing(
+  private Source<byte[], NotUsed> outgoing(
       RequestExchange exchange,
       Route<?> route,
       OpenStream openStream,

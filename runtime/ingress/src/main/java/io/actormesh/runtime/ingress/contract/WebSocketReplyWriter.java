@@ -8,7 +8,6 @@ import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.stream.NdjsonEncoder;
 import io.actormesh.runtime.ingress.stream.StreamSettings;
 import io.actormesh.runtime.telemetry.StreamEnd;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Function;
 import org.apache.pekko.stream.Attributes;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * 1000, and a failure closes it with an error code. The stage buffers nothing, so that a client
  * that does not read applies backpressure to the producer.
  */
-final class WebSocketReplyWriter extends FlowStage<Object, String> {
+final class WebSocketReplyWriter extends FlowStage<Object, byte[]> {
 
   /**
    * The delay between the error message and the close frame, which ensures that the message is sent
@@ -55,9 +54,9 @@ final class WebSocketReplyWriter extends FlowStage<Object, String> {
     return new Logic();
   }
 
-  private final class Logic extends ReplyStageLogic<String> {
+  private final class Logic extends ReplyStageLogic<byte[]> {
 
-    private @Nullable String failureMessage;
+    private byte @Nullable [] failureMessage;
 
     Logic() {
       super(shape, stream, problems, settings, ticker);
@@ -67,7 +66,7 @@ final class WebSocketReplyWriter extends FlowStage<Object, String> {
     void onElement(Object element) {
       try {
         byte[] text = json.apply(element);
-        write(message(text));
+        write(text);
         stream.recordElementsSent(1);
         stream.chargeBytes(text.length);
       } catch (RuntimeException | StackOverflowError encodingFailure) {
@@ -75,9 +74,9 @@ final class WebSocketReplyWriter extends FlowStage<Object, String> {
       }
     }
 
-    private void write(String message) {
+    private void write(byte[] message) {
       push(out, message);
-      stallTimer.onWrite(message.length());
+      stallTimer.onWrite(message.length);
     }
 
     @Override
@@ -86,14 +85,14 @@ final class WebSocketReplyWriter extends FlowStage<Object, String> {
         completeStage();
         return;
       }
-      failureMessage = message(NdjsonEncoder.problem(problem, requestId));
+      failureMessage = NdjsonEncoder.problem(problem, requestId);
       if (isAvailable(out)) {
         sendFailure();
       }
     }
 
     private void sendFailure() {
-      String message = failureMessage;
+      byte[] message = failureMessage;
       if (message != null) {
         failureMessage = null;
         write(message);
@@ -120,9 +119,5 @@ final class WebSocketReplyWriter extends FlowStage<Object, String> {
     Throwable abortCause() {
       return new WebSocketCloseException(stream.closeCode());
     }
-  }
-
-  private static String message(byte[] json) {
-    return new String(json, StandardCharsets.UTF_8);
   }
 }

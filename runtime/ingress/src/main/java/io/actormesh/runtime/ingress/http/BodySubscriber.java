@@ -103,8 +103,10 @@ final class BodySubscriber<T> implements Subscriber<T> {
       cancel();
       return;
     }
-    int demand = (bytes > SMALL_BYTES ? 1 : window) - outstanding.decrementAndGet();
-    if (demand > 0) {
+    int target = bytes > SMALL_BYTES ? 1 : window;
+    int demand = target - outstanding.decrementAndGet();
+    // Each request wakes the stream's actor, so one request renews more than half of the window.
+    if (demand > target / 2) {
       outstanding.addAndGet(demand);
       source.request(demand);
     }

@@ -46,7 +46,7 @@ final class WebSocketConnection extends ChannelInboundHandlerAdapter {
   private static final int WINDOW = 16;
 
   private final BodyPublisher<WebSocketMessage> incoming;
-  private final BodySubscriber<String> outgoing;
+  private final BodySubscriber<byte[]> outgoing;
   private final int maxMessage;
   private final WebSocketKeepAlive keepAlive;
   private final BufferClaim partialMessage;
@@ -68,23 +68,25 @@ final class WebSocketConnection extends ChannelInboundHandlerAdapter {
         new BodySubscriber<>(
             WINDOW,
             account,
-            String::length,
+            message -> message.length,
             message -> write(ctx.channel(), message),
             failure ->
                 LoopTasks.submit(
                     ctx.executor(), () -> onOutgoingTerminated(ctx.channel(), failure)));
   }
 
-  private ChannelFuture write(Channel channel, String message) {
+  private ChannelFuture write(Channel channel, byte[] message) {
     ChannelPromise written = channel.newPromise();
     LoopTasks.submit(
         channel.eventLoop(),
         () -> {
-          keepAlive.onWrite(message.length());
+          keepAlive.onWrite(message.length);
           // A blocked write can complete only if the client is reading. Treat its completion as a
           // sign that the client is alive, because the ping may be stuck behind the unread
           // messages.
-          if (!channel.writeAndFlush(new TextWebSocketFrame(message), written).isDone()) {
+          if (!channel
+              .writeAndFlush(new TextWebSocketFrame(Unpooled.wrappedBuffer(message)), written)
+              .isDone()) {
             written.addListener(done -> keepAlive.onActivity());
           }
         });

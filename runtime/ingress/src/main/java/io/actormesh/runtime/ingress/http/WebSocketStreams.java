@@ -11,10 +11,10 @@ import org.apache.pekko.stream.javadsl.Source;
  * handshake.
  *
  * @param incoming receives the client's messages; completed when the client closes the WebSocket
- * @param outgoing emits the text messages to send; the WebSocket is closed when this source
- *     terminates
+ * @param outgoing emits the text messages to send, in UTF-8; the WebSocket is closed when this
+ *     source terminates
  */
-public record WebSocketStreams(Sink<WebSocketMessage, ?> incoming, Source<String, ?> outgoing) {
+public record WebSocketStreams(Sink<WebSocketMessage, ?> incoming, Source<byte[], ?> outgoing) {
 
   static final AttributeKey<WebSocketStreams> KEY =
       AttributeKey.create("web-socket-streams", WebSocketStreams.class);
