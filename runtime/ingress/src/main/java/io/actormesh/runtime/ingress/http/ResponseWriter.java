@@ -36,6 +36,12 @@ final class ResponseWriter {
    */
   private static final int UNCOUNTED_BYTES = 1024;
 
+  /**
+   * The maximum number of chunks in flight from a stream whose last chunk was small. With a single
+   * one, each server-sent event would wake the stream's actor a second time.
+   */
+  private static final int STREAM_WINDOW = 4;
+
   private final HttpServerContext server;
   private final ClientConnection client;
   private final RequestClient requestClient;
@@ -204,7 +210,7 @@ final class ResponseWriter {
         published == null ? response.entity().getContentLengthOption() : published.length());
     BodySubscriber<ByteString> subscriber =
         new BodySubscriber<>(
-            1,
+            published == null ? STREAM_WINDOW : 1,
             client.buffers(),
             ByteString::size,
             bytes -> output.writeChunk(Unpooled.wrappedBuffer(bytes.toArrayUnsafe())),
