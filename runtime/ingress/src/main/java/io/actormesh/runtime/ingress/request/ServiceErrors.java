@@ -32,6 +32,8 @@ final class ServiceErrors {
   private static final Pattern QUOTED_EXCEPTION =
       Pattern.compile("MESH-[A-Z-]+: |[\\w$]+\\.[\\w.$]+(: |$)");
 
+  private static final Pattern ADDRESS = Pattern.compile(".*:\\d+(/\\d+)?");
+
   private final Ticker ticker;
   private final Predicate<String> external;
   private final AtomicLong nextLineNanos;
@@ -52,7 +54,7 @@ final class ServiceErrors {
     boolean hasAddresses =
         external.test(failure.service())
             || failure.attempts().stream()
-                .anyMatch(attempt -> attempt.endpoint().matches(".*:\\d+(/\\d+)?"));
+                .anyMatch(attempt -> ADDRESS.matcher(attempt.endpoint()).matches());
     ProblemDetails problem = hasAddresses ? failure.withoutEndpoints() : failure;
     return switch (code) {
       case SERVICE_FAILED, REPLY_NOT_SERIALIZABLE, REPLY_NOT_READABLE, INTERNAL ->
