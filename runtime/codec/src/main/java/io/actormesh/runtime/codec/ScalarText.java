@@ -75,6 +75,9 @@ final class ScalarText {
    *     rejected even if its text would be valid
    */
   static String write(Class<?> type, Object value) {
+    if (type == Instant.class) {
+      return InstantText.format((Instant) value);
+    }
     return type == Locale.class ? StandardText.of((Locale) value) : type.cast(value).toString();
   }
 
@@ -175,7 +178,7 @@ final class ScalarText {
   }
 
   private static void addTimeParsers(Map<Class<?>, Function<String, Object>> parsers) {
-    parsers.put(Instant.class, Instant::parse);
+    parsers.put(Instant.class, InstantText::parse);
     parsers.put(Duration.class, Duration::parse);
     parsers.put(Period.class, Period::parse);
     parsers.put(LocalDate.class, LocalDate::parse);
