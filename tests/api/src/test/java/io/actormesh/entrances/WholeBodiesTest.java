@@ -53,6 +53,8 @@ public class WholeBodiesTest {
 
   public record Text(String text, ActorRef<Integer> replyTo) implements Command {}
 
+  public record Note(FormFile text, ActorRef<Long> replyTo) implements Command {}
+
   public record Store(FormFile text, ActorRef<Long> replyTo) implements Command {}
 
   public record Pipe(Source<byte[], NotUsed> text, ActorRef<Integer> replyTo) implements Command {}
@@ -147,8 +149,9 @@ public class WholeBodiesTest {
     http.withDefaultRoutes()
         .post("/form", Text.class, route -> route.form())
         .post("/raw", Text.class, route -> route.rawBody("text", RAW.type()))
-        .post("/raw/large", Text.class, route -> route.rawBody("text", RAW.type()).maxBody(1 << 24))
-        .post("/raw/short", Text.class, route -> route.rawBody("text", RAW.type()).maxBody(100))
+        .post(
+            "/raw/large", Store.class, route -> route.rawBody("text", RAW.type()).maxBody(1 << 24))
+        .post("/raw/short", Note.class, route -> route.rawBody("text", RAW.type()).maxBody(100))
         .post("/store/form", Store.class, route -> route.form())
         .post("/store/raw", Store.class, route -> route.rawBody("text", RAW.type()))
         .post("/pipe/form", Pipe.class, route -> route.form())

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.stream.LongStream;
 import org.apache.pekko.stream.BufferOverflowException;
 import org.apache.pekko.stream.testkit.TestSubscriber;
 import org.apache.pekko.stream.testkit.javadsl.TestSink;
@@ -51,7 +52,7 @@ class BroadcastTest {
 
   @Test
   void deliveryAllocatesNoMoreWithManyStreams() throws Exception {
-    assertThat(bytesPerDelivery(1_000)).isLessThan(2 * bytesPerDelivery(10));
+    assertThat(bytesPerDelivery(1_000)).isPositive().isLessThan(2 * bytesPerDelivery(10));
   }
 
   private TestSubscriber.Probe<Integer> subscribe() {
@@ -61,28 +62,34 @@ class BroadcastTest {
   private static long bytesPerDelivery(int streams) throws Exception {
     Broadcast<Integer> elements = new Broadcast<>(4);
     Semaphore delivered = new Semaphore(0);
+    Set<Long> threads = ConcurrentHashMap.newKeySet();
     for (int i = 0; i < streams; i++) {
-      var unused = elements.source().runForeach(element -> delivered.release(), STREAMS.system);
+      var unused =
+          elements
+              .source()
+              .runForeach(
+                  element -> {
+                    threads.add(Thread.currentThread().getId());
+                    delivered.release();
+                  },
+                  STREAMS.system);
     }
-    long before = 0;
-    // The first round includes the start of the streams.
-    for (int round = 0; round <= 20; round++) {
-      before = round == 1 ? allocatedBytes() : before;
+    // The lowest round excludes the start of the streams and of their threads.
+    long lowest = Long.MAX_VALUE;
+    for (int round = 0; round < 10; round++) {
+      long before = allocatedBytes(threads);
       elements.publish(round);
       assertThat(delivered.tryAcquire(streams, 20, SECONDS)).isTrue();
+      lowest = Math.min(lowest, allocatedBytes(threads) - before);
     }
-    long bytes = allocatedBytes() - before;
     elements.complete();
-    return bytes / 20 / streams;
+    return lowest / streams;
   }
 
-  private static long allocatedBytes() {
+  /** Returns the bytes that the given threads and the current one have allocated. */
+  private static long allocatedBytes(Set<Long> ids) {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    long[] ids =
-        Thread.getAllStackTraces().keySet().stream()
-            .filter(thread -> thread.getName().startsWith("streams-"))
-            .mapToLong(Thread::getId)
-            .toArray();
-    return LongStream.of(threads.getThreadAllocatedBytes(ids)).sum();
+    return threads.getCurrentThreadAllocatedBytes()
+        + ids.stream().mapToLong(threads::getThreadAllocatedBytes).sum();
   }
 }

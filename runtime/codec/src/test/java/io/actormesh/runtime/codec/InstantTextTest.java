@@ -17,7 +17,7 @@ class InstantTextTest {
   @Test
   void formatsAndParsesAsTheJdkDoes() {
     for (int i = 0; i < 1_000; i++) {
-      int unit = (int) Math.pow(10, i % 10);
+      long unit = (long) Math.pow(10, i % 10);
       Instant instant =
           Instant.ofEpochSecond(
               random.nextLong(-70_000_000_000L, 300_000_000_000L),
