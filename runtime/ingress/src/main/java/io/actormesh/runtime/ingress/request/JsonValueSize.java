@@ -1,7 +1,6 @@
 package io.actormesh.runtime.ingress.request;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
@@ -16,9 +15,6 @@ final class JsonValueSize {
   /** The worst-case heap size of a small array or object: a hash set or map with its table. */
   private static final int BYTES_PER_CONTAINER = 192;
 
-  private static final VarHandle WORDS =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-
   /** The lowest bit of each byte of a word. */
   private static final long ONES = 0x0101010101010101L;
 
@@ -28,9 +24,11 @@ final class JsonValueSize {
 
   /** Adds the next piece of the document, and returns the estimate for all pieces. */
   long add(byte[] json) {
+    // A VarHandle would be many times slower until the optimizing compiler has run.
+    ByteBuffer words = ByteBuffer.wrap(json).order(ByteOrder.LITTLE_ENDIAN);
     int i = 0;
     for (; i <= json.length - Long.BYTES; i += Long.BYTES) {
-      long word = (long) WORDS.get(json, i);
+      long word = words.getLong(i);
       if (escaped || find(word, '\\') != 0) {
         addBytes(json, i, i + Long.BYTES);
       } else {
