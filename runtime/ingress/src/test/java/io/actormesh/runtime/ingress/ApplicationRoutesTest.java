@@ -260,8 +260,9 @@ class ApplicationRoutesTest {
             BodyHandlers.ofString());
 
     assertThat(awaitStall(produced)).isLessThan(LARGE / 2);
-    // The connections of earlier tests share the budget, and may still be closing.
-    await().untilAsserted(() -> assertThat(ingress.reservedForBodies()).isBetween(1L, 300_000L));
+    // The connections of earlier tests share the budget, and may still be closing. Depending on the
+    // read-ahead, a chunked body is charged up to three times max-body, and its reader.
+    await().untilAsserted(() -> assertThat(ingress.reservedForBodies()).isBetween(1L, 320_000L));
     assertThat(ingress.ingress.inFlight()).isZero();
     routes.gate.complete("open");
     assertThat(response.get(60, SECONDS).body()).isEqualTo(Long.toString(LARGE));
