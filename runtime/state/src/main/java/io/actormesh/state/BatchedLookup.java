@@ -35,6 +35,10 @@ final class BatchedLookup<K, V> {
   private final BatchQueue<Lookup<K, V>> queue;
 
   BatchedLookup(PooledStatements statements, Query<K, V> query) {
+    this(statements, query, MAX_KEYS_PER_QUERY);
+  }
+
+  BatchedLookup(PooledStatements statements, Query<K, V> query, int maxKeys) {
     queue =
         new BatchQueue<>(
             batch ->
@@ -44,7 +48,7 @@ final class BatchedLookup<K, V> {
                             query.run(connection, batch.stream().map(Lookup::key).toList()))
                     .thenAccept(values -> complete(batch, values)),
             MAX_CONCURRENT_QUERIES,
-            MAX_KEYS_PER_QUERY);
+            maxKeys);
   }
 
   private void complete(List<Lookup<K, V>> batch, List<V> values) {

@@ -83,6 +83,8 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   /**
    * An actor's request to write.
    *
+   * @param created the {@linkplain PreparedEvent#created outcome} of a write for a new entity, or
+   *     null
    * @param ended completes when the write can no longer change the journal
    */
   private record Write(
@@ -90,6 +92,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
       ActorRef actor,
       @Nullable EventOrigin origin,
       Seq<AtomicWrite> messages,
+      @Nullable AtomicBoolean created,
       CompletableFuture<Void> ended) {}
 
   /** The rows of a write, and whether each of its atomic parts was accepted. */
@@ -158,6 +161,11 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   /** Inserts the events atomically and returns the number of inserted events. */
   abstract int insert(Connection connection, List<Insert> events) throws SQLException;
 
+  /** Inserts an entity's first events, or returns false if it may have events or a snapshot. */
+  CompletionStage<Boolean> insertIfNew(String id, List<Insert> events) {
+    return CompletableFuture.completedFuture(false);
+  }
+
   /** Returns an actor's highest sequence number, which Pekko requests before every replay. */
   abstract Future<Object> readHighestSequenceNr(String id, long from);
 
@@ -174,7 +182,16 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   public final Future<Seq<Try<BoxedUnit>>> asyncWriteMessages(Seq<AtomicWrite> messages) {
     String id = messages.head().persistenceId();
     ActorRef actor = context().sender();
-    Write write = new Write(id, actor, origins.take(actor), messages, new CompletableFuture<>());
+    AtomicBoolean created =
+        messages.head().payload().head().payload() instanceof PreparedEvent first
+            ? first.created()
+            : null;
+    Write write =
+        new Write(id, actor, origins.take(actor), messages, created, new CompletableFuture<>());
+    if (created != null && writesInFlight.containsKey(id)) {
+      // The entity has to recover, which waits for the write of its predecessor.
+      return Future.successful(serialize(write).results());
+    }
     writesInFlight.put(id, write.ended());
     return PooledStatements.asScala(
             CompletableFuture.supplyAsync(
@@ -240,6 +257,10 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
             });
     if (!started.get()) {
       end(write);
+      if (write.created() != null) {
+        // The recovery reports the outage instead, so the caller learns that nothing was stored.
+        return Future.successful(serialized.results());
+      }
     }
     return reportOutcome(extraRows, outcome);
   }
@@ -296,12 +317,18 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
   }
 
   private CompletableFuture<?> store(Write write, List<Insert> rows) {
-    return writes
-        .add(write.id(), rows)
+    AtomicBoolean created = write.created();
+    CompletionStage<?> stored =
+        created == null
+            ? writes.add(write.id(), rows)
+            : insertIfNew(write.id(), rows).thenAccept(created::set);
+    return stored
         .thenRun(
             () -> {
-              commits.onEvent(rows.get(rows.size() - 1).row());
-              listeners.onCommitted(write.id(), rows, serialization);
+              if (created == null || created.get()) {
+                commits.onEvent(rows.get(rows.size() - 1).row());
+                listeners.onCommitted(write.id(), rows, serialization);
+              }
             })
         .whenComplete((done, failure) -> end(write))
         .toCompletableFuture();

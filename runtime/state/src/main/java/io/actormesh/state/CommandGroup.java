@@ -34,6 +34,13 @@ final class CommandGroup {
     return responses.size() >= MAX_COMMANDS || events.size() >= MAX_EVENTS || bytes >= MAX_BYTES;
   }
 
+  /** Returns whether the group has events, and changes no other table. */
+  boolean storesOnlyEvents() {
+    return !events.isEmpty()
+        && events.stream()
+            .allMatch(event -> event instanceof PreparedEvent own && !own.hasExtraRows());
+  }
+
   void respond() {
     responses.forEach(Runnable::run);
   }

@@ -77,7 +77,8 @@ final class EventPreparer {
             expiry.delay().toMillis(),
             serialize(expiry.event()),
             expiry.event() instanceof FinalExpiry),
-        event.indexRows());
+        event.indexRows(),
+        event.created());
   }
 
   /** Returns the copies of an event or a state, or the object itself if it has no serializer. */

@@ -3,6 +3,7 @@ package io.actormesh.state;
 import io.actormesh.runtime.keyed.GroupCommit;
 import io.actormesh.runtime.state.EntityFunctions;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -24,6 +25,16 @@ public final class FunctionBehaviors implements EntityFunctions.Behaviors {
           EventPreparer preparer = new EventPreparer(context, folds.preparesEvents());
           GroupCommit link =
               hosted && folds.preparesEvents() ? GroupCommit.connect().orElse(null) : null;
+          JournalProbes probes = JournalProbes.of(context.getSystem().classicSystem());
+          if (link != null
+              && probes.sharesDatabase()
+              && folds.versionsSnapshots()
+              && link.trySkipRecovery()) {
+            // Pekko asks for the highest sequence number even if the recovery is disabled.
+            probes
+                .begin(functions.idPrefix() + key, Adapter.toClassic(context.getSelf()))
+                .complete(0);
+          }
           return Reloader.of(
               new FunctionEntity<>(context, functions, key, preparer, link), link != null);
         });

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorSystem;
@@ -120,9 +121,16 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
 
   @Override
   public Recovery recovery() {
+    if (isTentative()) {
+      return Recovery.disabled();
+    }
     return snapshots != null
         ? super.recovery()
         : Recovery.withSnapshotSelectionCriteria(SnapshotSelectionCriteria.none());
+  }
+
+  private boolean isTentative() {
+    return link != null && link.isTentative();
   }
 
   @Override
@@ -221,7 +229,15 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
     if (handler == null) {
       return Effect().unhandled();
     }
+    boolean isNew = sequenceNumber == 0;
     GroupCommit.Staged staged = stage(group, state, handler, command);
+    if (link != null) {
+      boolean creates = isNew && group.storesOnlyEvents();
+      if (link.isTentative()) {
+        return creates ? create(link, group, state) : withdraw(link);
+      }
+      link.onCommand(creates);
+    }
     if (group.events().isEmpty()) {
       respond(group, state);
       return Effect().none();
@@ -234,6 +250,28 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
       }
     }
     return commit(group, state);
+  }
+
+  /** Commits a tentative command, unless the database has events or a snapshot of the entity. */
+  private Effect<Object, S> create(GroupCommit mesh, CommandGroup group, CheckedState<S> state) {
+    AtomicBoolean created = new AtomicBoolean();
+    List<Object> events = group.events();
+    events.set(0, ((PreparedEvent) events.get(0)).ifEntityIsNew(created));
+    return Effect()
+        .persist(events)
+        .thenRun(
+            () -> {
+              mesh.onCommand(created.get());
+              if (created.get()) {
+                respond(group, state);
+              }
+            });
+  }
+
+  /** Drops a tentative command whose outcome no write would confirm. */
+  private Effect<Object, S> withdraw(GroupCommit mesh) {
+    mesh.onCommand(false);
+    return Effect().none();
   }
 
   private GroupCommit.Staged stage(
@@ -357,6 +395,9 @@ final class FunctionEntity<S> extends EventSourcedBehavior<Object, Object, S> {
   /** Pekko saves the snapshot after the last event of the write, whichever event requests it. */
   @Override
   public boolean shouldSnapshot(S state, Object event, long sequenceNumber) {
-    return snapshots != null && !deleted && snapshots.trySave(requireNonNull(current));
+    return snapshots != null
+        && !deleted
+        && !isTentative()
+        && snapshots.trySave(requireNonNull(current));
   }
 }

@@ -64,6 +64,11 @@ final class JournalProbes implements Extension {
     return ID.get(system);
   }
 
+  /** Returns whether the default plugins use one PostgreSQL database. */
+  boolean sharesDatabase() {
+    return sharesDatabase;
+  }
+
   /** Returns whether a plugin is one of the two default plugins, and these share a database. */
   boolean includes(ActorRef plugin) {
     String name = plugin.path().name();

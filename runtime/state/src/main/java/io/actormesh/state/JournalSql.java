@@ -100,6 +100,36 @@ record JournalSql(String insert, String insertOne, String insertTagged, String s
           + ("LEFT JOIN LATERAL (" + FIRST_PAGE + ") e ON true");
 
   /**
+   * The statements that insert the events of those entities that have no event, no snapshot and no
+   * open write, and return their IDs. Unlike a constraint violation, a skipped entity does not fail
+   * the others, and does not appear in the server's log.
+   */
+  record IfNew(String insert, String insertOne) {
+
+    /**
+     * The array is computed once, so that an entity's events are inserted together or not at all.
+     */
+    private static final String CONDITION =
+        """
+        WHERE e.id = ANY (ARRAY(SELECT k.id FROM unnest([varchar]) AS k(id)
+          WHERE (SELECT max({sequenceNumber}) FROM {event_journal} WHERE {persistenceId} = k.id) IS NULL
+            AND pg_try_advisory_xact_lock(hashtextextended(k.id, 7355026)) AND %s))
+        RETURNING {persistenceId}
+        """;
+
+    private static final String NO_SNAPSHOT =
+        "(SELECT max({sequenceNumber}) FROM {snapshot} WHERE {persistenceId} = k.id) IS NULL";
+
+    static IfNew of(Config journalTables, Config snapshotTables) {
+      SqlTemplate journal = new SqlTemplate(journalTables, List.of("event_journal"));
+      String noSnapshot = new SqlTemplate(snapshotTables, List.of("snapshot")).expand(NO_SNAPSHOT);
+      return new IfNew(
+          journal.expand(INSERT + CONDITION).replace("%s", noSnapshot),
+          journal.expand(forOneRow(INSERT + CONDITION)).replace("%s", noSnapshot));
+    }
+  }
+
+  /**
    * Returns a statement that runs other INSERT statements together with an insert of events. Their
    * parameters precede those of the events.
    *

@@ -81,13 +81,7 @@ final class JournalTable {
       for (List<ExtraRow> extraRows : extras.values()) {
         columns.addExtraRows(extraRows);
       }
-      columns.add("varchar", rows, JournalRow::persistenceId, new String[rows.size()]);
-      columns.add("int8", rows, JournalRow::sequenceNumber, new Long[rows.size()]);
-      columns.add("varchar", rows, JournalRow::writer, new String[rows.size()]);
-      columns.add("int8", rows, JournalRow::timestamp, new Long[rows.size()]);
-      columns.add("varchar", rows, JournalRow::adapterManifest, new String[rows.size()]);
-      columns.addValues(rows, JournalRow::event);
-      columns.addValues(rows, JournalRow::metadata);
+      columns.addEvents(rows);
       Set<String> checked = new HashSet<>();
       columns.add(
           "int8",
@@ -103,6 +97,24 @@ final class JournalTable {
       return rows.size();
     } catch (SQLException e) {
       throw SqlErrors.violatesConstraint(e) ? explain.apply(e) : e;
+    }
+  }
+
+  /** Inserts the first events of several entities, and returns whether each entity was new. */
+  static List<Boolean> insertIfNew(
+      Connection connection, JournalSql.IfNew sql, List<List<Insert>> writes) throws SQLException {
+    List<JournalRow> rows = writes.stream().flatMap(List::stream).map(Insert::row).toList();
+    List<String> ids = writes.stream().map(write -> write.get(0).row().persistenceId()).toList();
+    boolean single = rows.size() == 1;
+    try (PreparedStatement insert =
+        connection.prepareStatement(single ? sql.insertOne() : sql.insert())) {
+      Columns columns = new Columns(insert, single);
+      columns.addEvents(rows);
+      // The statement's condition replaces the check of the expected sequence number.
+      columns.add("int8", rows, row -> null, new Long[rows.size()]);
+      columns.add("varchar", ids, id -> id, new String[ids.size()]);
+      Set<String> inserted = new HashSet<>(Jdbc.rows(insert, row -> row.getString(1)));
+      return ids.stream().map(inserted::contains).toList();
     }
   }
 
@@ -225,7 +237,17 @@ final class JournalTable {
       }
     }
 
-    void addValues(List<JournalRow> rows, Function<JournalRow, @Nullable Value> value)
+    void addEvents(List<JournalRow> rows) throws SQLException {
+      add("varchar", rows, JournalRow::persistenceId, new String[rows.size()]);
+      add("int8", rows, JournalRow::sequenceNumber, new Long[rows.size()]);
+      add("varchar", rows, JournalRow::writer, new String[rows.size()]);
+      add("int8", rows, JournalRow::timestamp, new Long[rows.size()]);
+      add("varchar", rows, JournalRow::adapterManifest, new String[rows.size()]);
+      addValues(rows, JournalRow::event);
+      addValues(rows, JournalRow::metadata);
+    }
+
+    private void addValues(List<JournalRow> rows, Function<JournalRow, @Nullable Value> value)
         throws SQLException {
       List<Value> values = rows.stream().map(value).toList();
       add("int4", values, v -> v == null ? null : v.serializer(), new Integer[rows.size()]);

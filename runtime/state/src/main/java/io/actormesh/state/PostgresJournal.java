@@ -2,6 +2,7 @@ package io.actormesh.state;
 
 import com.typesafe.config.Config;
 import io.actormesh.runtime.events.topic.TopicProtocol;
+import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.time.Timers;
 import io.actormesh.state.JournalTable.Recovery;
 import io.actormesh.state.ReadAhead.Page;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.persistence.jdbc.journal.dao.DefaultJournalDao;
 import scala.concurrent.Future;
 
@@ -27,6 +29,7 @@ public final class PostgresJournal extends BatchingJournal {
 
   private final JournalTable table;
   private final BatchedLookup<Recovery, Page<JournalRow>> firstPages;
+  private final BatchedLookup<List<Insert>, Boolean> newEntities;
   private final ReadAhead<JournalRow> readAhead = new ReadAhead<>();
 
   /** Creates the journal. Pekko calls this constructor with the plugin's configuration section. */
@@ -46,6 +49,27 @@ public final class PostgresJournal extends BatchingJournal {
         new BatchedLookup<>(
             statements,
             (connection, recoveries) -> table.firstPages(connection, recoveries, pageSize));
+    JournalSql.IfNew ifNew =
+        JournalSql.IfNew.of(
+            section.getConfig("tables"),
+            context().system().settings().config().getConfig("jdbc-snapshot-store.tables"));
+    newEntities =
+        new BatchedLookup<>(
+            statements,
+            (connection, writes) -> JournalTable.insertIfNew(connection, ifNew, writes),
+            section.getInt("batchSize"));
+  }
+
+  @Override
+  CompletionStage<Boolean> insertIfNew(String id, List<Insert> events) {
+    return newEntities
+        .get(id, events)
+        .exceptionallyCompose(
+            // Another node can commit between the statement's snapshot and its insert.
+            failure ->
+                SqlErrors.violatesConstraint(StageFailures.unwrap(failure))
+                    ? CompletableFuture.completedFuture(false)
+                    : CompletableFuture.failedFuture(failure));
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.actormesh.runtime.state.EventOrigin;
 import io.actormesh.runtime.state.StateSerializer;
 import io.actormesh.state.JournalRow.Value;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,25 +14,36 @@ import org.jspecify.annotations.Nullable;
  *
  * @param followUp the expiry or erasure that the event schedules, or null
  * @param indexRows the {@linkplain FailedRows#changes changes} that commit with the event
+ * @param created non-null if the event's write is only for an entity without stored data. The
+ *     journal sets it after the commit, and reports success even if it has skipped the write
  */
 record PreparedEvent(
     Value value,
     @Nullable EventOrigin origin,
     @Nullable FollowUp followUp,
-    Map<String, ExtraRow> indexRows) {
+    Map<String, ExtraRow> indexRows,
+    @Nullable AtomicBoolean created) {
 
   PreparedEvent(Value value, @Nullable EventOrigin origin) {
-    this(value, origin, null, Map.of());
+    this(value, origin, null, Map.of(), null);
   }
 
   PreparedEvent withIndexRows(Map<String, ExtraRow> rows) {
-    return new PreparedEvent(value, origin, followUp, rows);
+    return new PreparedEvent(value, origin, followUp, rows, created);
+  }
+
+  PreparedEvent ifEntityIsNew(AtomicBoolean outcome) {
+    return new PreparedEvent(value, origin, followUp, indexRows, outcome);
+  }
+
+  boolean hasExtraRows() {
+    return followUp != null || !indexRows.isEmpty();
   }
 
   /** Returns a deletion marker. It has no origin, because it outlasts the erasure. */
   static PreparedEvent deletion(String service, String key) {
     Value marker = new Value(StateSerializer.IDENTIFIER, DeletionMarker.MANIFEST, new byte[0]);
     return new PreparedEvent(
-        marker, EventOrigin.NONE, new FollowUp(service, key, 0, marker, true), Map.of());
+        marker, EventOrigin.NONE, new FollowUp(service, key, 0, marker, true), Map.of(), null);
   }
 }

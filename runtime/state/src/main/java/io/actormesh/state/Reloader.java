@@ -1,6 +1,6 @@
 package io.actormesh.state;
 
-import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.actormesh.runtime.keyed.GroupCommit;
 import java.util.List;
@@ -44,7 +44,7 @@ final class Reloader extends BehaviorInterceptor<Object, Object> {
   }
 
   private Behavior<Object> reload() {
-    List<Object> skipped = requireNonNull(entity.skippedCommands());
+    List<Object> skipped = requireNonNullElse(entity.skippedCommands(), List.of());
     FunctionEntity<?> next = entity.successor();
     entity = next;
     return skipped.isEmpty()

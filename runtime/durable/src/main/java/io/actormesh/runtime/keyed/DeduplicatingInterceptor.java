@@ -3,6 +3,7 @@ package io.actormesh.runtime.keyed;
 import io.actormesh.runtime.host.actor.ActorPhase;
 import io.actormesh.runtime.host.actor.PersistenceSetup;
 import io.actormesh.runtime.host.actor.ReplyRefs;
+import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.keyed.dedup.Deduplication;
@@ -52,6 +53,12 @@ final class DeduplicatingInterceptor<C> extends KeyInterceptor<C> {
   DeduplicatingInterceptor(Instance<C> instance, String key, Deduplication deduplication) {
     super(instance, key);
     this.deduplication = deduplication;
+  }
+
+  /** A key commits with the events of its call, so its call is decided only once. */
+  @Override
+  boolean canRunTwice(HostedCall<C> call) {
+    return super.canRunTwice(call) && !deduplication.appliesTo(call);
   }
 
   @Override

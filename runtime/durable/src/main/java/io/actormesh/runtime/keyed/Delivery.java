@@ -55,6 +55,11 @@ final class Delivery<C> implements DeadLetterSuppression {
     call().onDelivered();
   }
 
+  /** Reverts {@link #markStarted} for a call that has had no effect. */
+  void markUnstarted() {
+    started = false;
+  }
+
   /**
    * Clears the reference to the message after the entity's handler has returned. Also clears the
    * reference to the call if the call has finished without a reply stream.

@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  * The link between a behavior that commits several commands together and its interceptor. The
  * behavior <em>stages</em> a command by deciding it without a write. Only the entity's thread uses
  * an instance.
+ *
+ * <p>A behavior that expects a new key skips its recovery. Its first command is then
+ * <em>tentative</em>: unless it creates the entity, it has no effect and runs again after a
+ * recovery.
  */
 public final class GroupCommit {
 
@@ -42,6 +46,12 @@ public final class GroupCommit {
   private long replyBytes;
   private @Nullable Staged last;
 
+  /** The estimate to which the first command contributes, or null after that command. */
+  private @Nullable NewKeyShare newKeys;
+
+  private boolean tentative;
+  private boolean withdrawn;
+
   private GroupCommit() {}
 
   /** Returns the link to the interceptor that is starting the caller, or empty if none is. */
@@ -62,6 +72,36 @@ public final class GroupCommit {
       return start.get();
     } finally {
       STARTING.set(null);
+    }
+  }
+
+  void setNewKeys(@Nullable NewKeyShare share) {
+    newKeys = share;
+  }
+
+  /** Returns whether the starting behavior should assume that its key has no stored data. */
+  public boolean trySkipRecovery() {
+    tentative = newKeys != null && newKeys.isHigh();
+    return tentative;
+  }
+
+  /** Returns whether the behavior has skipped its recovery, and has not yet stored an event. */
+  public boolean isTentative() {
+    return tentative;
+  }
+
+  /**
+   * Records the outcome of a command, of which only the first one counts.
+   *
+   * @param created whether the command has created the entity, and could do so tentatively
+   */
+  public void onCommand(boolean created) {
+    if (newKeys != null) {
+      newKeys.record(created);
+      newKeys = null;
+      withdrawn = tentative && !created;
+      outdated |= withdrawn;
+      tentative = false;
     }
   }
 
@@ -86,6 +126,11 @@ public final class GroupCommit {
   /** Records that the behavior must recover again before its next command. */
   public void onOutdated() {
     outdated = true;
+  }
+
+  /** Returns whether the tentative command has ended without an effect. */
+  boolean isWithdrawn() {
+    return withdrawn;
   }
 
   /** Returns once whether the behavior must recover again. */

@@ -1,5 +1,7 @@
 package io.actormesh.runtime.keyed;
 
+import static java.util.Objects.requireNonNull;
+
 import io.actormesh.runtime.host.actor.ActorPhase;
 import io.actormesh.runtime.host.actor.ReplyRefs;
 import io.actormesh.runtime.host.actor.ServiceInterceptor;
@@ -51,6 +53,12 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
   /** The link to a behavior that commits commands together, or null for any other. */
   @Nullable GroupCommit group;
 
+  /** The estimate for the operation that has started the actor, or null. */
+  private @Nullable NewKeyShare newKeys;
+
+  /** The {@linkplain GroupCommit tentative} call until its outcome is known, or null. */
+  private @Nullable Delivery<C> tentative;
+
   private volatile boolean durable;
 
   /** The callback that releases the permit of the first recovery, or null once it has run. */
@@ -64,6 +72,16 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
   /** Sets the callback of {@link #endRecovery}, before the actor starts. */
   void whenRecoveryEnds(@Nullable Runnable callback) {
     onRecoveryEnded = callback;
+  }
+
+  /** Lets a behavior skip its recovery for the call that starts the actor, if that call can. */
+  void startFor(HostedCall<C> call, NewKeyShare share) {
+    newKeys = canRunTwice(call) ? share : null;
+  }
+
+  /** Returns whether a call can be tentative. An ordered call reports its delivery only once. */
+  boolean canRunTwice(HostedCall<C> call) {
+    return !call.ordered();
   }
 
   /** Runs the callback once. The parent also calls this method, after the actor has terminated. */
@@ -84,12 +102,17 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
   @Override
   public Behavior<C> aroundStart(TypedActorContext<Object> context, PreStartTarget<C> target) {
     try {
-      return GroupCommit.offer(link -> group = link, () -> super.aroundStart(context, target));
+      return GroupCommit.offer(this::connect, () -> super.aroundStart(context, target));
     } catch (RuntimeException e) {
       startFailure = e;
       instance.exceptions().log("The actor of " + describe() + " failed to start", e);
       return Behaviors.stopped();
     }
+  }
+
+  private void connect(GroupCommit link) {
+    group = link;
+    link.setNewKeys(newKeys);
   }
 
   /** Returns the exception with which the behavior failed to start, or null. */
@@ -109,6 +132,10 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
     HostedCall<C> call = delivery.call();
     if (dropIfEnded(delivery)) {
       return Behaviors.same();
+    }
+    if (group != null && group.isTentative() && !canRunTwice(call)) {
+      group.onCommand(false);
+      withdraw(call);
     }
     if (group != null && group.takeOutdated()) {
       deferFirst(delivery);
@@ -153,11 +180,17 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
   /** Passes a call that is still waiting for a reply to the behavior. */
   Behavior<C> start(Delivery<C> delivery, TypedActorContext<?> context, ReceiveTarget<C> target) {
     delivery.markStarted();
+    boolean isTentative = group != null && group.isTentative();
     if (group != null) {
       group.beforeCall(deferred != null);
     }
     if (writes != null) {
       writes.begin(context, delivery.call().context());
+    }
+    if (isTentative) {
+      tentative = delivery;
+      Behavior<C> next = run(delivery.call(), delivery.message(), context, target);
+      return delivery.started() ? next : runDeferred(context, target);
     }
     try {
       return run(delivery.call(), delivery.message(), context, target);
@@ -166,6 +199,18 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
         // An idle entity must not retain its last reply.
         var unused = group.takeStaged();
       }
+      delivery.onHandlerReturned();
+    }
+  }
+
+  /** Defers a tentative call again if it has not created the entity. */
+  private void endTentative(Delivery<C> delivery) {
+    tentative = null;
+    if (requireNonNull(group).isWithdrawn()) {
+      withdraw(delivery.call());
+      delivery.markUnstarted();
+      deferFirst(delivery);
+    } else {
       delivery.onHandlerReturned();
     }
   }
@@ -199,6 +244,9 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
     if (phase() == ActorPhase.WRITING) {
       return;
     }
+    if (tentative != null) {
+      endTentative(tentative);
+    }
     if (writes != null) {
       writes.end();
     }
@@ -213,6 +261,10 @@ sealed class KeyInterceptor<C> extends ServiceInterceptor<C> permits Deduplicati
 
   @Override
   protected void onStopped() {
+    if (group != null && tentative != null) {
+      // After failed writes, calls should fail in the recovery, which shows that they have not run.
+      group.onCommand(false);
+    }
     if (writes != null) {
       writes.end();
     }

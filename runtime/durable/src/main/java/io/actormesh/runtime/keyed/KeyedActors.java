@@ -31,6 +31,7 @@ import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.throttle.Limiter;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +101,7 @@ public final class KeyedActors<C> {
   private final @Nullable EntityAdmission<C> admission;
 
   private final EntityFailures failures;
+  private final Map<String, NewKeyShare> newKeysByOperation = new HashMap<>();
 
   private KeyedActors(
       ActorContext<KeyedMessage> context,
@@ -434,6 +436,12 @@ public final class KeyedActors<C> {
     }
     KeyInterceptor<C> interceptor = definition.interceptor(instance, actor.key);
     interceptor.whenRecoveryEnds(onRecoveryEnded);
+    Iterator<Delivery<C>> waiting = actor.calls().iterator();
+    if (admission != null && actor.interceptor == null && waiting.hasNext()) {
+      HostedCall<C> first = waiting.next().call();
+      interceptor.startFor(
+          first, newKeysByOperation.computeIfAbsent(first.operation(), any -> new NewKeyShare()));
+    }
     ActorRef<Delivery<C>> ref = definition.spawn(context, actor.key, interceptor);
     actor.actor = ref;
     actor.interceptor = interceptor;

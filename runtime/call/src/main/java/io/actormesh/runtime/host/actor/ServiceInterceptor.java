@@ -420,6 +420,16 @@ public abstract class ServiceInterceptor<C> extends BehaviorInterceptor<Object, 
   }
 
   /**
+   * Reverts the actor to its start, after its first call has ended without an effect. The behavior
+   * must recover before that call runs again.
+   */
+  protected final void withdraw(HostedCall<C> call) {
+    stage = ActorStage.STARTING;
+    currentCall = null;
+    call.onWithdrawn();
+  }
+
+  /**
    * Runs deferred calls while the current message is still being processed. If the calls were sent
    * through the mailbox again, an actor that keeps sending commands to itself would starve them.
    */

@@ -328,6 +328,12 @@ public final class HostedCall<C> extends AdmittedCall<C> implements Runnable, Re
     actor = handlingActor;
   }
 
+  /** Records that the actor has dropped this call without an effect, and will run it again. */
+  public void onWithdrawn() {
+    actor = null;
+    pendingReply = null;
+  }
+
   /** Returns whether {@link #awaitReplyFrom} was invoked for an actor. Runs on that actor. */
   public boolean isAwaitingReplyFrom(Object handlingActor) {
     return handlingActor.equals(actor);
