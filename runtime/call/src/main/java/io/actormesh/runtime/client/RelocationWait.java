@@ -21,12 +21,10 @@ final class RelocationWait implements EndpointWaitRule {
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-  /**
-   * The delay after which a call is resent to an endpoint that rejected it, even if the endpoints
-   * have not changed since. If an instance was replaced and the registry update arrived before the
-   * rejection, no further update would trigger the resend.
-   */
-  private static final long RESEND_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
+  /** A node that resumes from a pause rejects calls for one round trip, until it has its lease. */
+  private static final long MIN_RESEND_DELAY_NANOS = Duration.ofMillis(30).toNanos();
+
+  private static final long MAX_RESEND_DELAY_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final Supplier<Throttle> throttle;
   private final MajorityCheck majority;
@@ -69,11 +67,9 @@ final class RelocationWait implements EndpointWaitRule {
       // The resumed call fails before its next pick, unless the majority has returned by then.
       return true;
     }
+    boolean mayResend = endpoints.version() != waiter.version() || isResendDue(waiter, now);
     for (Endpoint endpoint : endpoints.endpoints()) {
       boolean tried = waiter.call().tried(endpoint);
-      boolean mayResend =
-          endpoints.version() != waiter.version()
-              || now - waiter.sinceNanos() >= RESEND_DELAY_NANOS;
       if (!waiter.call().target.route().canReach(endpoint, waiter.call())) {
         continue;
       }
@@ -82,6 +78,22 @@ final class RelocationWait implements EndpointWaitRule {
       }
     }
     return false;
+  }
+
+  /** An attempt in flight at the deadline would hide from the caller that the call has not run. */
+  private static boolean isResendDue(Waiter waiter, long now) {
+    long delay = resendDelayNanos(waiter.call().history.failed().size());
+    return now - waiter.sinceNanos() >= delay && waiter.call().deadlineNanos - now >= delay / 2;
+  }
+
+  /**
+   * Returns the delay after which a call is resent to an endpoint that rejected it, even if the
+   * endpoints have not changed since. The renewal of a lease does not change them, and the registry
+   * update for a replaced instance can arrive before the rejection.
+   */
+  static long resendDelayNanos(int failedAttempts) {
+    int doublings = Math.min(Integer.SIZE, Math.max(0, failedAttempts - 1));
+    return Math.min(MAX_RESEND_DELAY_NANOS, MIN_RESEND_DELAY_NANOS << doublings);
   }
 
   @Override
