@@ -12,6 +12,8 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.EventConsumer;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.node.DurableEntity;
 import io.actormesh.runtime.node.EntityDecision;
 import io.actormesh.runtime.node.Placement;
@@ -289,7 +291,16 @@ class NewKeysTest {
     Throwable plain = catchThrowable(() -> get(add(client().withIdempotencyKey(id), other, 1, "")));
 
     assertThat(decided(id)).containsExactly(0, 0);
-    assertThat(tentative).hasMessage(String.valueOf(plain.getMessage()).replace(other, id));
+    assertThat(List.of(tentative, plain))
+        .allSatisfy(
+            failure ->
+                assertThat(failure)
+                    .hasMessageContaining("MESH-STATE-UNAVAILABLE")
+                    .hasMessageContaining("Unknown stored type")
+                    .cause()
+                    .isInstanceOfSatisfying(
+                        MeshFailure.class,
+                        failed -> assertThat(failed.started()).isEqualTo(Started.NO)));
   }
 
   private static void store(String key, int items) {
