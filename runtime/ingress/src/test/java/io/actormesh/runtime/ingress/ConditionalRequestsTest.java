@@ -20,7 +20,8 @@ class ConditionalRequestsTest {
 
   @BeforeAll
   static void start() throws Exception {
-    ingress = new IngressFixture(IngressFixture.withConfig(""), Documents.EXPOSED);
+    ingress =
+        new IngressFixture(IngressFixture.withConfig("max-response = 4 KiB"), Documents.EXPOSED);
   }
 
   @AfterAll
@@ -85,6 +86,20 @@ class ConditionalRequestsTest {
     HttpResponse<String> response = read(header, value);
     assertThat(response.statusCode()).isEqualTo(status);
     assertThat(response.body()).hasSize(status == 200 ? 3000 : 0);
+  }
+
+  @Test
+  void bodyOfAnUnmodifiedReplyIsNotEncoded() throws Exception {
+    // Encoding this text would exceed max-response.
+    ingress.gateway.replyWith(
+        new Documents.Document("a", "text/plain", 7, CHANGED, "x".repeat(5000), new byte[0]));
+
+    assertThat(ingress.send(ingress.request("GET", "/texts/a")).statusCode()).isEqualTo(502);
+    assertThat(
+            ingress
+                .send(ingress.request("GET", "/texts/a").header("If-None-Match", "\"7\""))
+                .statusCode())
+        .isEqualTo(304);
   }
 
   @Test

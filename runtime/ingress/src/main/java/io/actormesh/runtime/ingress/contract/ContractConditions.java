@@ -12,10 +12,15 @@ final class ContractConditions {
 
   static HttpResponse apply(
       RequestExchange exchange, Route<?> route, HttpResponse response, long offset) {
-    return ConditionalResponses.apply(
-        exchange,
-        response,
-        new ConditionalResponses.Options(bindsVersion(route), route.ranges().enabled(), offset));
+    return ConditionalResponses.apply(exchange, response, options(route, offset));
+  }
+
+  static boolean willDropBody(RequestExchange exchange, Route<?> route, HttpResponse head) {
+    return ConditionalResponses.willDropBody(exchange, head, options(route, 0));
+  }
+
+  private static ConditionalResponses.Options options(Route<?> route, long offset) {
+    return new ConditionalResponses.Options(bindsVersion(route), route.ranges().enabled(), offset);
   }
 
   private static boolean bindsVersion(Route<?> route) {

@@ -14,7 +14,9 @@ import io.actormesh.runtime.ingress.route.Route;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.ResponseEntity;
 import org.apache.pekko.util.ByteString;
 
 /** Converts replies other than streams to responses. Thread-safe. */
@@ -39,7 +41,7 @@ final class ReplyResponses {
 
   private HttpResponse fullResponse(RequestExchange exchange, Route<?> route, Object reply) {
     if (!route.response().cases().isEmpty()) {
-      return declaredResponse(exchange, route.response(), reply);
+      return declaredResponse(exchange, route, reply);
     }
     if (route.operation().oneWay()) {
       return Responses.accepted();
@@ -50,22 +52,25 @@ final class ReplyResponses {
     return json(exchange, messages.write(route, reply));
   }
 
-  private HttpResponse declaredResponse(
-      RequestExchange exchange, ResponseMapping mapping, Object reply) {
+  private HttpResponse declaredResponse(RequestExchange exchange, Route<?> route, Object reply) {
+    ResponseMapping mapping = route.response();
     Object content = mapping.content(reply);
     ResponseCase selected = mapping.select(content);
     DeclaredHeaders headers = new DeclaredHeaders(exchange, mapping, reply);
-    HttpResponse response = HttpResponse.create();
-    if (content != null && selected.body().isPresent()) {
-      response =
-          mapping.body().isPresent()
-              ? declaredBody(exchange, mapping.body().get(), headers, reply)
-              : json(exchange, messages.writeValue(selected.body().get(), content));
+    HttpResponse head =
+        HttpResponse.create().withStatus(selected.status()).withHeaders(headers.of(selected));
+    if (content == null
+        || selected.body().isEmpty()
+        || ContractConditions.willDropBody(exchange, route, head)) {
+      return head;
     }
-    return response.withStatus(selected.status()).withHeaders(headers.of(selected));
+    return head.withEntity(
+        mapping.body().isPresent()
+            ? declaredBody(exchange, mapping.body().get(), headers, reply)
+            : json(exchange, messages.writeValue(selected.body().get(), content)).entity());
   }
 
-  private HttpResponse declaredBody(
+  private ResponseEntity declaredBody(
       RequestExchange exchange, ResponseContent content, DeclaredHeaders headers, Object reply) {
     ContentType type = headers.contentType(content);
     Object value = content.value(reply);
@@ -76,7 +81,7 @@ final class ReplyResponses {
       body = DeclaredHeaders.encode(value, type);
     }
     charge(exchange, "reply", body);
-    return HttpResponse.create().withEntity(type, ByteString.fromArrayUnsafe(body));
+    return HttpEntities.create(type, ByteString.fromArrayUnsafe(body));
   }
 
   private HttpResponse json(RequestExchange exchange, byte[] json) {

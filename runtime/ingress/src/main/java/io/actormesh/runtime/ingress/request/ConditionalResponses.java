@@ -1,5 +1,6 @@
 package io.actormesh.runtime.ingress.request;
 
+import org.apache.pekko.http.javadsl.model.HttpMethod;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -34,9 +35,7 @@ public final class ConditionalResponses {
   public static HttpResponse apply(
       RequestExchange exchange, HttpResponse response, Options options) {
     HttpRequest request = exchange.request;
-    if (exchange.conditionsEvaluated
-        || (request.method() != HttpMethods.GET && request.method() != HttpMethods.HEAD)
-        || exchange.head.explain()) {
+    if (!isPending(exchange)) {
       return response;
     }
     exchange.conditionsEvaluated = true;
@@ -51,6 +50,19 @@ public final class ConditionalResponses {
             && request.getHeader("If-Match").isPresent()
         ? Preconditions.FAILED
         : ranged;
+  }
+
+  /** Returns whether a 304 or 412 will replace a response, so that it needs no body. */
+  public static boolean willDropBody(RequestExchange exchange, HttpResponse head, Options options) {
+    return isPending(exchange)
+        && dropsBody(head, Preconditions.apply(exchange.request, head, options.versionChecked()));
+  }
+
+  private static boolean isPending(RequestExchange exchange) {
+    HttpMethod method = exchange.request.method();
+    return !exchange.conditionsEvaluated
+        && (method == HttpMethods.GET || method == HttpMethods.HEAD)
+        && !exchange.head.explain();
   }
 
   /** Returns whether the evaluation has dropped a response's body, which the route must cancel. */
