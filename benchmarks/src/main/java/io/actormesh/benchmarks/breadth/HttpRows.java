@@ -90,9 +90,8 @@ record HttpRows(Suite suite, RunningNode node, Path folder) {
         .route(
             "GET /files/{size}",
             (request, clients) ->
-                HttpResponse.create()
-                    .withEntity(
-                        APPLICATION_OCTET_STREAM, folder.resolve(request.pathParameter("size"))))
+                request.file(
+                    APPLICATION_OCTET_STREAM, folder.resolve(request.pathParameter("size"))))
         .routes(
             context ->
                 Directives.path(

@@ -1,12 +1,17 @@
 package io.actormesh.runtime.ingress;
 
+import io.actormesh.runtime.ingress.route.FileBody;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.ResponseEntity;
 
 /**
  * An authorized request to a plain handler.
@@ -56,6 +61,18 @@ public interface RouteRequest {
    * passed to services, until the response has ended.
    */
   Form form(long maxBytes) throws IOException;
+
+  /**
+   * Returns a response with status 200 and the contents of a file. A range request reads the file
+   * from the start of the range, whereas {@code withEntity(type, file)} reads it from the first
+   * byte.
+   */
+  default HttpResponse file(ContentType type, Path file) {
+    ResponseEntity entity = HttpEntities.create(type, file);
+    return HttpResponse.create()
+        .withEntity(entity)
+        .addAttribute(FileBody.KEY, new FileBody(file, entity));
+  }
 
   /**
    * Sends a request to another route of this ingress on behalf of the client. That route applies

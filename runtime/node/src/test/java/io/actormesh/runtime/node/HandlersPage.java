@@ -60,7 +60,7 @@ final class HandlersPage {
         (request, clients) -> {
           Path file = folder.resolve(request.pathParameter("path"));
           return Files.isRegularFile(file)
-              ? HttpResponse.create().withEntity(ContentTypes.APPLICATION_OCTET_STREAM, file)
+              ? request.file(ContentTypes.APPLICATION_OCTET_STREAM, file)
               : HttpResponse.create().withStatus(404);
         });
     builder.route(

@@ -1,6 +1,9 @@
 package io.actormesh.runtime.node;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.SPARSE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,6 +29,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -430,6 +434,22 @@ class PlainHandlersTest {
     assertThat(range.statusCode()).isEqualTo(206);
     assertThat(range.body()).isEqualTo("345");
     assertThat(send(post("/hello", "Ann")).body()).isEqualTo("Hello, Ann!");
+  }
+
+  @Test
+  void rangeOfAFileDoesNotReadTheBytesBeforeIt() throws Exception {
+    // The file is sparse, and reading all of it would exceed the request's timeout.
+    long start = 1L << 40;
+    try (FileChannel file = FileChannel.open(folder.resolve("sparse"), CREATE_NEW, WRITE, SPARSE)) {
+      file.write(US_ASCII.encode("the end"), start);
+    }
+
+    assertThat(send(as("ann", "/files/sparse").header("Range", "bytes=-3")).body())
+        .isEqualTo("end");
+    assertThat(
+            send(as("ann", "/files/sparse").header("Range", "bytes=" + start + "-" + (start + 2)))
+                .body())
+        .isEqualTo("the");
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package io.actormesh.runtime.ingress.request;
 
 import io.actormesh.runtime.client.HttpDateParser;
 import io.actormesh.runtime.ingress.http.PublishedBody;
+import io.actormesh.runtime.ingress.route.FileBody;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,6 +17,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.ResponseEntity;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.stream.javadsl.FileIO;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -23,6 +25,7 @@ import org.apache.pekko.util.ByteString;
 /** Serves range requests (RFC 9110, section 14). {@link ConditionalResponses} applies them. */
 public final class Ranges {
   private static final HttpHeader ACCEPT_BYTES = RawHeader.create("Accept-Ranges", "bytes");
+  private static final int FILE_CHUNK_BYTES = 64 * 1024;
 
   /** The range of a {@link PublishedBody} to send. The route's publisher must omit the rest. */
   public static final AttributeKey<ByteRange> SELECTED =
@@ -63,7 +66,7 @@ public final class Ranges {
             .removeHeader("Content-MD5")
             .addHeader(RawHeader.create("Content-Range", positions));
     return published == null
-        ? partial.withEntity(slice(entity, range, offset, length))
+        ? partial.withEntity(slice(response, range, offset, length))
         : partial
             .addAttribute(SELECTED, range)
             .addAttribute(
@@ -72,12 +75,19 @@ public final class Ranges {
   }
 
   private static ResponseEntity slice(
-      ResponseEntity entity, ByteRange range, long offset, long length) {
+      HttpResponse response, ByteRange range, long offset, long length) {
+    ResponseEntity entity = response.entity();
     if (entity instanceof HttpEntity.Strict strict) {
       return HttpEntities.create(
           entity.getContentType(), strict.getData().slice((int) range.start(), (int) range.end()));
     }
-    Source<ByteString, ?> part = entity.getDataBytes().via(new RangeSlice(range, offset, length));
+    FileBody file = response.getAttribute(FileBody.KEY).orElse(null);
+    Source<ByteString, ?> part =
+        file != null && file.entity().equals(entity)
+            ? FileIO.fromPath(
+                    file.path(), (int) Math.min(range.size(), FILE_CHUNK_BYTES), range.start())
+                .via(new RangeSlice(range, range.start(), length))
+            : entity.getDataBytes().via(new RangeSlice(range, offset, length));
     return HttpEntities.create(entity.getContentType(), range.size(), part);
   }
 
