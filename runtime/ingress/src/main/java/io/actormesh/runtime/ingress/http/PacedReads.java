@@ -11,8 +11,9 @@ import io.netty.util.UncheckedBooleanSupplier;
  * loop closes them only after it has read from all ready sockets, which could otherwise allocate a
  * multiple of the memory budget.
  *
- * <p>Reads are also smaller while the budget is under pressure. A connection can pause only after a
- * read, so full reads of many concurrent uploads would exhaust the budget and cause resets.
+ * <p>While the budget is under pressure, each cycle has one small read. A new request can pause
+ * only after its first cycle, so full reads of many concurrent uploads would exhaust the budget and
+ * cause resets.
  */
 // Netty has deprecated Handle, but its allocators must still return one.
 @SuppressWarnings("deprecation")
@@ -55,12 +56,16 @@ final class PacedReads extends AdaptiveRecvByteBufAllocator {
 
     @Override
     public boolean continueReading() {
-      return adaptive.continueReading() && !budget.awaitsEvictions();
+      return adaptive.continueReading() && hasRoom();
     }
 
     @Override
     public boolean continueReading(UncheckedBooleanSupplier maybeMoreData) {
-      return adaptive.continueReading(maybeMoreData) && !budget.awaitsEvictions();
+      return adaptive.continueReading(maybeMoreData) && hasRoom();
+    }
+
+    private boolean hasRoom() {
+      return !budget.awaitsEvictions() && !budget.isUnderPressure();
     }
   }
 }
