@@ -1,6 +1,7 @@
 package io.actormesh.runtime.events.topic;
 
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.state.ConstantReply;
 import java.time.Duration;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -54,7 +55,7 @@ public final class TopicProtocol {
   /** Stores a message. An error reply means that the message type conflicts with the host's. */
   public record Publish(
       String key, TypeSignature type, byte[] payload, ActorRef<StatusReply<Done>> replyTo)
-      implements Command {}
+      implements Command, ConstantReply {}
 
   /**
    * Registers the subscription of the calling service, unless it is registered already.

@@ -14,6 +14,7 @@ import io.actormesh.runtime.grpc.DeclaredErrors;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.replay.DeliveryTag;
 import io.actormesh.runtime.replay.MessageFingerprint;
+import io.actormesh.runtime.state.ConstantReply;
 import io.actormesh.runtime.state.IdempotencyStore.KeyEntry;
 import io.actormesh.runtime.state.IdempotencyStore.KeyId;
 import io.actormesh.runtime.state.IdempotencyStore.Status;
@@ -44,6 +45,7 @@ final class DeduplicatedOperation {
   private final boolean declared;
   private final boolean idempotent;
   private final boolean oneWay;
+  private final boolean constantReply;
   private final Duration retention;
   private final boolean statusReply;
   private final Map<String, CompositeShape> errors;
@@ -63,6 +65,7 @@ final class DeduplicatedOperation {
     this.declared = operation.deduplicated();
     this.idempotent = operation.idempotent();
     this.oneWay = operation.oneWay();
+    this.constantReply = ConstantReply.class.isAssignableFrom(operation.messageType());
     this.retention = operation.idempotencyKeyRetention().orElse(IdempotencyKeys.DEFAULT_RETENTION);
     this.statusReply = operation.replyKind() == ReplyKind.STATUS;
     this.fingerprint = new MessageFingerprint(operation.message());
@@ -73,6 +76,10 @@ final class DeduplicatedOperation {
     this.counters = counters;
     this.onlyReply =
         operation.reply().orElse(null) instanceof Shape.Nothing nothing ? nothing.instance() : null;
+  }
+
+  boolean hasConstantReply() {
+    return constantReply;
   }
 
   Counters counters() {

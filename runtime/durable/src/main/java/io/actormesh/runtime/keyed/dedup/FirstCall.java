@@ -91,9 +91,12 @@ final class FirstCall implements ReplyGuard {
     return request.entries();
   }
 
-  /** Returns whether the loss of the reply would park a key, so that it commits with the events. */
+  /**
+   * Returns whether the reply commits with the events, because its loss would park a key, or
+   * because it is constant.
+   */
   boolean commitsReply() {
-    return request.call().delivery() != null;
+    return request.call().delivery() != null || request.operation().hasConstantReply();
   }
 
   /** Adds the reply to the pending write, if the behavior can compute it in advance. */
