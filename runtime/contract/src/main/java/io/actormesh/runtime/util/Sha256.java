@@ -8,6 +8,10 @@ import java.util.HexFormat;
 
 /** Computes SHA-256 hashes. */
 public final class Sha256 {
+  /** A digest for each thread, because creating one costs more than hashing a short value. */
+  private static final ThreadLocal<MessageDigest> DIGESTS =
+      ThreadLocal.withInitial(Sha256::newDigest);
+
   private Sha256() {}
 
   public static MessageDigest newDigest() {
@@ -19,7 +23,7 @@ public final class Sha256 {
   }
 
   public static byte[] of(byte[] bytes) {
-    return newDigest().digest(bytes);
+    return DIGESTS.get().digest(bytes);
   }
 
   /** Returns the hash in lowercase hexadecimal. */

@@ -10,7 +10,6 @@ import io.actormesh.runtime.contract.UnknownSubclasses;
 import io.actormesh.runtime.util.Sha256;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
-import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -218,7 +217,9 @@ public final class MessageFingerprint {
   }
 
   private static void putCount(MessageDigest out, int count) {
-    out.update(ByteBuffer.allocate(Integer.BYTES).putInt(count).array());
+    for (int shift = Integer.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
+      out.update((byte) (count >>> shift));
+    }
   }
 
   private static ByteString finish(MessageDigest digest) {

@@ -1,8 +1,10 @@
 package io.actormesh.runtime.events.topic;
 
 import io.actormesh.runtime.client.Clients;
+import io.actormesh.runtime.client.DeliveryStep;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventBatch;
 import io.actormesh.runtime.events.EventProcessor;
@@ -10,6 +12,7 @@ import io.actormesh.runtime.events.topic.RelayProtocol.Deliver;
 import io.actormesh.runtime.events.topic.TopicProtocol.Published;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.replay.DeliveryScope;
+import io.actormesh.runtime.replay.MessageFingerprint;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,6 +20,11 @@ import org.apache.pekko.Done;
 
 /** The processor of a subscription's consumer, which sends each message to the relay. */
 public final class RelayCalls implements EventProcessor {
+
+  /** A relay recognizes a message by its position, so the call need not hash the payload. */
+  private static final DeliveryStep WITHOUT_CONTENT =
+      DeliveryStep.UNNAMED.comparing(
+          new MessageFingerprint(Shapes.of(String.class).orElseThrow()), "");
 
   private final Clients clients;
   private final ServiceContract<RelayProtocol.Command> relay;
@@ -40,7 +48,8 @@ public final class RelayCalls implements EventProcessor {
             relay,
             DeliveryScope.of(batch.attempt()).bind(batch.context(), batch.context().service()));
     // Without an explicit timeout, the deadline in the policy of the relay applies.
-    return (timeout.equals(RelayProtocol.TIMEOUT) ? client : client.withDeadline(timeout))
+    return WITHOUT_CONTENT
+        .applyTo(timeout.equals(RelayProtocol.TIMEOUT) ? client : client.withDeadline(timeout))
         .<Done>askWithStatus(
             replyTo ->
                 new Deliver(
