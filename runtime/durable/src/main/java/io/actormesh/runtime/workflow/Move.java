@@ -21,6 +21,7 @@ import io.actormesh.runtime.workflow.WorkflowInstance.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -147,10 +148,11 @@ final class Move {
 
   /** Replaces the state with the result of an action, unless it has the same stored form. */
   void setState(StateValue state) {
-    int bytes = SizeLimit.check(plan, from, state.value(), Optional.empty());
-    if (bytes != stateBytes || !plan.haveSameStoredForm(state(), state.value())) {
+    byte[] stored = plan.encode(state.value());
+    SizeLimit.checkSize(plan, from, stored.length, Optional.empty());
+    if (stored.length != stateBytes || !Arrays.equals(stored, plan.encode(state()))) {
       newState = Optional.of(state);
-      stateBytes = bytes;
+      stateBytes = stored.length;
     }
   }
 

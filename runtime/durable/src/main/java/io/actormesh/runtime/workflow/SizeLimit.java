@@ -26,6 +26,13 @@ final class SizeLimit {
   static int check(
       WorkflowPlan plan, WorkflowInstance instance, Object state, Optional<Received> signal) {
     int stateBytes = plan.sizeOf(state);
+    checkSize(plan, instance, stateBytes, signal);
+    return stateBytes;
+  }
+
+  /** Acts like {@link #check} for a state whose stored size is known. */
+  static void checkSize(
+      WorkflowPlan plan, WorkflowInstance instance, int stateBytes, Optional<Received> signal) {
     long bytes = stateBytes + signalBytes(instance, signal);
     if (bytes > MAX_BYTES && !isExempt(plan, instance)) {
       // A failure without a service reaches the caller with its own code.
@@ -38,7 +45,6 @@ final class SizeLimit {
                   + (" (maximum: " + MAX_BYTES + ", regardless of max-payload).")
                   + " Store large values elsewhere, and keep only their IDs in the workflow"));
     }
-    return stateBytes;
   }
 
   /**

@@ -160,7 +160,7 @@ public record WorkflowInstance(
           move.stateBytes(),
           signalsAfter(move.history(), move.signal()),
           cancellation,
-          withoutOldFailures(concat(history, move.history())),
+          historyAfter(move.history()),
           move.lane(),
           move.failures());
     }
@@ -233,7 +233,11 @@ public record WorkflowInstance(
     return position.phase() == Phase.FAILED || failures.flatMap(FailedAttempts::next).isPresent();
   }
 
-  private static List<HistoryEntry> withoutOldFailures(List<HistoryEntry> entries) {
+  private List<HistoryEntry> historyAfter(List<HistoryEntry> added) {
+    List<HistoryEntry> entries = concat(history, added);
+    if (added.stream().noneMatch(entry -> entry.outcome() == Outcome.FAILED)) {
+      return entries;
+    }
     List<HistoryEntry> failed =
         entries.stream().filter(entry -> entry.outcome() == Outcome.FAILED).toList();
     if (failed.size() <= MAX_FAILURE_ENTRIES) {

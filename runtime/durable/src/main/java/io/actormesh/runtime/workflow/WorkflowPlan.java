@@ -17,7 +17,6 @@ import io.actormesh.runtime.workflow.WorkflowInstance.Position;
 import io.actormesh.runtime.workflow.WorkflowInstance.Task;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -205,11 +204,11 @@ public final class WorkflowPlan {
 
   /** Returns the number of bytes of a stored state. */
   int sizeOf(Object state) {
-    return stateCodec.encode(state).length;
+    return encode(state).length;
   }
 
-  boolean haveSameStoredForm(Object state, Object other) {
-    return Arrays.equals(stateCodec.encode(state), stateCodec.encode(other));
+  byte[] encode(Object state) {
+    return stateCodec.encode(state);
   }
 
   /** Returns a hash of a state that is the same in every JVM. */
