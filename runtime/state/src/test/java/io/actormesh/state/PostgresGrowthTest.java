@@ -1,5 +1,8 @@
 package io.actormesh.state;
 
+import java.util.ArrayList;
+import org.apache.pekko.util.ByteString;
+import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -159,6 +162,28 @@ class PostgresGrowthTest {
 
     assertThat(reads() - before).isLessThan(50);
     assertThat(server.count("actormesh_reminder where service = 'lease'")).isEqualTo(997);
+  }
+
+  @Test
+  void batchOfRemindersWithEqualTimesIsChangedByThePrimaryKey() throws Exception {
+    server.execute(
+        "insert into actormesh_reminder select 'lease', 'k' || n, 'due', 5, 0, 5, 0, 't', 'm' from generate_series(1, 1000) n");
+    List<ReminderChanges.Change> changes = new ArrayList<>();
+    for (int i = 1; i <= 9; i++) {
+      // The last reminder has changed since it was read.
+      var read = new StoredReminder("lease", "k" + i, "due", i < 9 ? 5 : 4, 0, 5, 0, "t", ByteString.emptyByteString());
+      changes.add(new ReminderChanges.Change(read, i <= 3 ? read.rescheduled(6, 7, 1) : null));
+    }
+    long before = reads();
+
+    try (Connection connection = Sql.connect(server.url())) {
+      Jdbc.execute(connection, PostgresSession.INIT_SQL);
+      new ReminderChanges(Database.POSTGRESQL).apply(connection, changes);
+    }
+
+    assertThat(reads() - before).isLessThan(50);
+    assertThat(server.count("actormesh_reminder where service = 'lease'")).isEqualTo(995);
+    assertThat(server.count("actormesh_reminder where due = 6 and next_try = 7 and failures = 1")).isEqualTo(3);
   }
 
   /** At about 200 rows, only the primary key has a second level, which raises its cost. */
