@@ -211,7 +211,7 @@ public final class ClusterConfig {
     boolean fast = profile == ClusterProfile.FAST;
     put("pekko.cluster.gossip-interval", fast ? "200ms" : "500ms");
     put("pekko.cluster.leader-actions-interval", fast ? "200ms" : "250ms");
-    put("pekko.cluster.unreachable-nodes-reaper-interval", "200ms");
+    put("pekko.cluster.unreachable-nodes-reaper-interval", fast ? "200ms" : "250ms");
     if (fast) {
       put("pekko.cluster.periodic-tasks-initial-delay", "200ms");
       put("pekko.cluster.distributed-data.gossip-interval", "200ms");

@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
-import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -25,7 +24,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.ClusterEvent.ClusterDomainEvent;
-import scala.concurrent.ExecutionContext;
 
 /**
  * Runs the {@link LeaseProtocol} in an actor with its own thread. The actor keeps its own view of
@@ -42,7 +40,7 @@ final class LeaseActor implements Executor, Timers {
 
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(LeaseActor.class);
 
-  private final ActorSystem<?> system;
+  private final Timers beat;
   private final LeaseProtocol protocol;
   private final ActorRef<Object> actor;
   private MembershipView view;
@@ -56,7 +54,7 @@ final class LeaseActor implements Executor, Timers {
       InstantSource clock,
       Predicate<NodeId> starting,
       ExitPolicy exitPolicy) {
-    this.system = system;
+    this.beat = Timers.onBeat(system);
     this.view = MembershipView.empty(self);
     this.protocol =
         new LeaseProtocol(
@@ -145,16 +143,6 @@ final class LeaseActor implements Executor, Timers {
 
   @Override
   public Timer schedule(Duration delay, Runnable task) {
-    try {
-      // The scheduler's thread sends the message, so the timer depends on no other dispatcher.
-      Cancellable timer =
-          system
-              .scheduler()
-              .scheduleOnce(
-                  delay, () -> execute(task), ExecutionContext.fromExecutor(Runnable::run));
-      return timer::cancel;
-    } catch (IllegalStateException terminated) {
-      return () -> {};
-    }
+    return beat.schedule(delay, () -> execute(task));
   }
 }

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 public final class PauseAwareClock {
 
   /**
-   * The maximum time by which one reading advances the clock. Callers read the clock every 200 ms,
+   * The maximum time by which one reading advances the clock. Callers read the clock every 250 ms,
    * and a small delay does not indicate a pause.
    */
   static final Duration MAX_STEP = Duration.ofMillis(500);

@@ -30,10 +30,11 @@ import scala.concurrent.duration.FiniteDuration;
 public final class PauseAwareFailureDetector extends PhiAccrualFailureDetector {
 
   /**
-   * The number of standard deviations that Pekko's default threshold adds to the acceptable pause.
-   * The minimum deviation is subtracted again, so that it does not delay the detection.
+   * The number of minimum deviations that are subtracted from the acceptable pause, so that they do
+   * not delay the detection. Pekko's default threshold adds five. The sixth puts the timeout just
+   * before the poll that shares a wake-up with a heartbeat, and not just after it.
    */
-  private static final long DEVIATIONS_AT_THRESHOLD = 5;
+  private static final long DEVIATIONS_AT_THRESHOLD = 6;
 
   /** The extensions by event stream. Pekko gives a detector no other reference to its system. */
   private static final Map<EventStream, ToLongFunction<String>> EXTENSIONS =

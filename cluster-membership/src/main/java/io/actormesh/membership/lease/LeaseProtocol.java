@@ -397,7 +397,9 @@ public final class LeaseProtocol {
             && takeovers.proceed(now);
     boolean urgent =
         needsToken || needsEchoes || suspended || (wasPaused && isWaitingForResponses(now));
-    if (urgent || isNews || heartbeats.hasExtensionGrown() || now >= roundAt) {
+    // A timer that fires early must not cost a second wake-up for the round.
+    boolean isDue = now >= roundAt - Timers.MAX_BEAT_LEAD.toMillis();
+    if (urgent || isNews || heartbeats.hasExtensionGrown() || isDue) {
       sendRound(urgent, now);
     }
     needsEchoes = false;

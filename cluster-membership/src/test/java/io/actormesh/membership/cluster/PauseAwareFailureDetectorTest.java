@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests the failure detector in virtual time, with one heartbeat per second, an acceptable
- * heartbeat pause of 3 seconds and a poll interval of 200 ms.
+ * heartbeat pause of 3 seconds and a poll interval of 250 ms.
  */
 class PauseAwareFailureDetectorTest {
 
-  private static final int POLL_INTERVAL_MILLIS = 200;
+  private static final int POLL_INTERVAL_MILLIS = 250;
   private static final Config CONFIG =
       ClusterConfig.of(ClusterSettings.forTests())
           .withFallback(ConfigFactory.load())
@@ -29,7 +29,7 @@ class PauseAwareFailureDetectorTest {
 
   @BeforeEach
   void receiveRegularHeartbeats() {
-    for (int second = 0; second < 20; second++) {
+    for (int second = 0; second < 100; second++) {
       detector.heartbeat();
       assertThat(staysAvailableFor(Duration.ofSeconds(1))).isTrue();
     }
@@ -41,6 +41,16 @@ class PauseAwareFailureDetectorTest {
         .isEqualTo(PauseAwareFailureDetector.class.getName());
     assertThat(staysAvailableFor(Duration.ofSeconds(2))).isTrue();
     assertThat(staysAvailableFor(Duration.ofSeconds(3))).isFalse();
+  }
+
+  @Test
+  void firstPollAfterTheAcceptablePauseSuspectsTheMember() {
+    nowMillis += 5;
+    detector.heartbeat();
+    nowMillis -= 5;
+
+    assertThat(staysAvailableFor(Duration.ofMillis(3_750))).isTrue();
+    assertThat(staysAvailableFor(Duration.ofMillis(250))).isFalse();
   }
 
   @Test

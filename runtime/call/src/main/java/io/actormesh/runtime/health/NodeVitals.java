@@ -8,6 +8,7 @@ import io.actormesh.runtime.link.Sampler;
 import io.actormesh.runtime.memory.ResourceLimits;
 import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.runtime.telemetry.StuckHandlerCount;
+import io.actormesh.runtime.time.Timers;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -24,8 +24,9 @@ import org.jetbrains.annotations.ApiStatus;
 
 /**
  * Monitors the JVM for pauses, a full heap, starved thread pools, blocked event loops and stuck
- * handlers. The monitor runs on the {@link Sampler}'s thread, so it does not depend on the threads
- * that it observes. Each problem is logged once and is reported as a warning and a metric.
+ * handlers. The monitor runs on the scheduler's thread, so it does not depend on the threads that
+ * it observes, and needs no wake-up of its own. Each problem is logged once and is reported as a
+ * warning and a metric.
  *
  * @hidden
  */
@@ -34,7 +35,8 @@ public final class NodeVitals implements AutoCloseable {
 
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(NodeVitals.class);
 
-  private static final long PERIOD_NANOS = Duration.ofMillis(200).toNanos();
+  private static final Duration PERIOD = Duration.ofMillis(250);
+  private static final long PERIOD_NANOS = PERIOD.toNanos();
 
   private final Ticker ticker;
   private final List<GarbageCollectorMXBean> collectors = stopTheWorldCollectors();
@@ -44,22 +46,25 @@ public final class NodeVitals implements AutoCloseable {
   private final StuckHandlers stuckHandlers =
       new StuckHandlers(text -> LOG.warn("{}", text), text -> LOG.info("{}", text));
   private final Optional<OverdueFunctions> overdueFunctions;
-  private final Future<?> polling;
+  private final Timers.Timer polling;
   private volatile List<StarvedPoolDetector> poolDetectors = List.of();
   private List<WatchedThreads> watchedPools = List.of();
   private final HeapPressure heap = new HeapPressure();
+  private volatile boolean hadHandlers;
+  private long heapCollections;
   private boolean heapLogged;
   private long lastNanos;
 
   /**
    * Creates a monitor and starts it.
    *
+   * @param beat the timers of {@link Timers#onBeat}
    * @param pools returns the current thread pools, which are identified by their names and
    *     executors
    */
   public NodeVitals(
-      Ticker ticker, Supplier<List<WatchedThreads>> pools, HostDispatchers dispatchers) {
-    this.ticker = ticker;
+      Timers beat, Supplier<List<WatchedThreads>> pools, HostDispatchers dispatchers) {
+    this.ticker = beat;
     this.lastNanos = ticker.nowNanos();
     this.pauseDetector = new PauseDetector(PERIOD_NANOS, lastNanos, totalGcNanos());
     this.pools = pools;
@@ -70,7 +75,8 @@ public final class NodeVitals implements AutoCloseable {
             .interruptAfter()
             .map(after -> new OverdueFunctions(after, text -> LOG.warn("{}", text)));
     updateDetectors();
-    this.polling = Sampler.repeat(this::poll, PERIOD_NANOS);
+    Sampler.retainThread();
+    this.polling = beat.scheduleWithFixedDelay(PERIOD, PERIOD, this::poll);
   }
 
   private void poll() {
@@ -83,14 +89,22 @@ public final class NodeVitals implements AutoCloseable {
       pauseDetector.poll(now, totalGcNanos());
       updateDetectors();
       poolDetectors.forEach(detector -> detector.poll(elapsedNanos));
-      pollHandlers(now);
+      if (hadHandlers || dispatchers.watchdog().isAnyRunning()) {
+        // Interrupting a handler can block, which must not delay the timers of the lease.
+        Sampler.execute(this::pollHandlers);
+      }
       pollHeap();
     } catch (RuntimeException e) {
-      LOG.error("Failed to check for JVM pauses, starved thread pools and stuck handlers", e);
+      LOG.error("Failed to check for JVM pauses and starved thread pools", e);
     }
   }
 
   private void pollHeap() {
+    long collections = heap.collections();
+    if (collections == heapCollections) {
+      return;
+    }
+    heapCollections = collections;
     Optional<String> warning = heap.warning();
     if (!heapLogged && warning.isPresent()) {
       LOG.warn("{} Look for a memory leak, or raise -Xmx.", warning.get());
@@ -103,8 +117,17 @@ public final class NodeVitals implements AutoCloseable {
     return heap.warning().stream().toList();
   }
 
-  private void pollHandlers(long nowNanos) {
-    List<RunningHandler> running = dispatchers.watchdog().running();
+  private void pollHandlers() {
+    try {
+      List<RunningHandler> running = dispatchers.watchdog().running();
+      hadHandlers = !running.isEmpty();
+      update(running, ticker.nowNanos());
+    } catch (RuntimeException e) {
+      LOG.error("Failed to check for stuck handlers", e);
+    }
+  }
+
+  private void update(List<RunningHandler> running, long nowNanos) {
     List<RunningHandler> stuck = running.stream().filter(RunningHandler::isStuck).toList();
     dispatchers.replaceStuckThreads(stuck);
     stuckHandlers.update(stuck, nowNanos);
@@ -211,6 +234,7 @@ public final class NodeVitals implements AutoCloseable {
    */
   @Override
   public void close() {
-    polling.cancel(false);
+    polling.cancel();
+    Sampler.releaseThread();
   }
 }

@@ -24,15 +24,23 @@ final class ActorSystemTimers implements Timers {
   private final Scheduler scheduler;
   private final @Nullable TicklessScheduler tickless;
   private final ExecutionContext dispatcher;
+  private final boolean onBeat;
 
-  ActorSystemTimers(ActorSystem<?> system) {
+  private ActorSystemTimers(ActorSystem<?> system, ExecutionContext dispatcher, boolean onBeat) {
     this.scheduler = system.scheduler();
     this.tickless =
         system.classicSystem().scheduler() instanceof TicklessScheduler own ? own : null;
-    this.dispatcher =
-        system
-            .dispatchers()
-            .lookup(DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher"));
+    this.dispatcher = dispatcher;
+    this.onBeat = onBeat;
+  }
+
+  static Timers onInternalDispatcher(ActorSystem<?> system) {
+    var internal = DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher");
+    return new ActorSystemTimers(system, system.dispatchers().lookup(internal), false);
+  }
+
+  static Timers onSchedulerThread(ActorSystem<?> system) {
+    return new ActorSystemTimers(system, ExecutionContext.fromExecutor(Runnable::run), true);
   }
 
   @Override
@@ -42,7 +50,10 @@ final class ActorSystemTimers implements Timers {
 
   @Override
   public Timer schedule(Duration delay, Runnable task) {
-    return submit(() -> scheduler.scheduleOnce(delay, task, dispatcher));
+    TicklessScheduler own = tickless;
+    return own != null && onBeat && delay.compareTo(MAX_BEAT_LEAD) > 0
+        ? submit(() -> own.submitNearBeat(delay.toNanos(), task, dispatcher))
+        : submit(() -> scheduler.scheduleOnce(delay, task, dispatcher));
   }
 
   @Override

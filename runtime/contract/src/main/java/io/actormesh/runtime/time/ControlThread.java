@@ -22,9 +22,9 @@ import java.util.concurrent.locks.LockSupport;
 final class ControlThread {
 
   /** The interval at which the owner must call {@link #renew}. */
-  static final Duration PERIOD = Duration.ofMillis(200);
+  static final Duration PERIOD = TimerGrid.BEAT;
 
-  static final int TASKS_PER_PERIOD = 500;
+  static final int TASKS_PER_PERIOD = 625;
   static final long MAX_BUSY_NANOS = Duration.ofMillis(10).toNanos();
 
   private static final long IDLE = Long.MIN_VALUE;

@@ -137,8 +137,17 @@ public final class TicklessScheduler extends AbstractScheduler implements Closea
 
   /** Schedules the next run of a repeating task on the {@link TimerGrid}. */
   Cancellable submitAligned(long periodNanos, Runnable task, ExecutionContext executor) {
-    long dueNanos = TimerGrid.dueNanos(elapsedNanos(), periodNanos);
-    return submitAt(Math.floorDiv(dueNanos - 1, tickNanos) + 1, task, executor);
+    return submitAt(tickOf(TimerGrid.dueNanos(elapsedNanos(), periodNanos)), task, executor);
+  }
+
+  /** Schedules a task that may run slightly early, if it can then share a beat. */
+  Cancellable submitNearBeat(long delayNanos, Runnable task, ExecutionContext executor) {
+    return submitAt(
+        tickOf(TimerGrid.precedingBeatNanos(elapsedNanos(), delayNanos)), task, executor);
+  }
+
+  private long tickOf(long dueNanos) {
+    return Math.floorDiv(dueNanos - 1, tickNanos) + 1;
   }
 
   @Override

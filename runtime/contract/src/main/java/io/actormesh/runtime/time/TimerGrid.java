@@ -1,14 +1,18 @@
 package io.actormesh.runtime.time;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Aligns the repeating timers of the control plane, so that they share eight wake-ups per second. A
+ * Aligns the repeating timers of the control plane, so that they share four wake-ups per second,
+ * the <em>beats</em>. Only multiples of 200 ms, as in the {@code fast} profile, add further ones. A
  * timer moves once, by at most half of its period and at most 250 ms, and then keeps its period.
  */
 final class TimerGrid {
 
-  private static final long[] STEPS_MILLIS = {200, 500, 250};
+  static final Duration BEAT = Duration.ofMillis(250);
+
+  private static final long[] STEPS_MILLIS = {500, 250, 200};
 
   private TimerGrid() {}
 
@@ -22,5 +26,15 @@ final class TimerGrid {
       }
     }
     return due;
+  }
+
+  /**
+   * Returns the beat that is at most {@link Timers#MAX_BEAT_LEAD} before the due time, or else the
+   * due time. A timer that repeats is rounded up to a tick on each run, until it reaches a beat.
+   */
+  static long precedingBeatNanos(long nowNanos, long delayNanos) {
+    long due = nowNanos + delayNanos;
+    long beat = due - due % BEAT.toNanos();
+    return beat > nowNanos && due - beat <= Timers.MAX_BEAT_LEAD.toNanos() ? beat : due;
   }
 }

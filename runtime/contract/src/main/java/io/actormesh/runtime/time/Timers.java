@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Timers extends Ticker {
 
+  /** The maximum time by which a task of {@link #onBeat} runs early. */
+  Duration MAX_BEAT_LEAD = Duration.ofMillis(30);
+
   /** A scheduled task. */
   @FunctionalInterface
   interface Timer {
@@ -38,7 +41,16 @@ public interface Timers extends Ticker {
    * and while all dispatchers are blocked.
    */
   static Timers of(ActorSystem<?> system) {
-    return new ActorSystemTimers(system);
+    return ActorSystemTimers.onInternalDispatcher(system);
+  }
+
+  /**
+   * Returns timers like {@link #of}, whose tasks run on the scheduler's own thread and so depend on
+   * no dispatcher. A task runs up to {@link #MAX_BEAT_LEAD} early if it can then share a wake-up
+   * with the control plane, and within the call if it has no delay.
+   */
+  static Timers onBeat(ActorSystem<?> system) {
+    return ActorSystemTimers.onSchedulerThread(system);
   }
 
   /** Runs a task once after the delay. The task never runs within this call. */

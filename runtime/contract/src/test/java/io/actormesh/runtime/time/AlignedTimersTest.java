@@ -18,7 +18,7 @@ class AlignedTimersTest {
 
   private static final String CONTROL = "pekko.actor.internal-dispatcher";
   private static final Duration DELAY = Duration.ofMinutes(10);
-  private static final long TICKS_PER_STEP = 20;
+  private static final long TICKS_PER_STEP = 25;
 
   private static final ActorSystem SYSTEM =
       ActorSystem.create(

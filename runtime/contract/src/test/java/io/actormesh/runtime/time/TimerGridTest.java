@@ -25,15 +25,29 @@ class TimerGridTest {
   }
 
   @Test
-  void timersOfAnyPhaseShareEightWakeUpsPerSecond() {
+  void timersOfAnyPhaseShareFourWakeUpsPerSecond() {
     Set<Long> times = new HashSet<>();
-    for (long period : new long[] {200, 250, 400, 500, 1_000, 2_000}) {
+    for (long period : new long[] {250, 500, 750, 1_000, 2_000}) {
       for (long start = 0; start < 1_000; start += 37) {
         times.addAll(dueMillis(start, period));
       }
     }
 
-    assertThat(times).filteredOn(time -> time >= 5_000 && time < 15_000).hasSize(80);
+    assertThat(times).filteredOn(time -> time >= 5_000 && time < 15_000).hasSize(40);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {250, 500})
+  void timerThatMustNotBeLateReachesABeatAndStaysOnIt(long period) {
+    for (long start = 0; start < 250; start++) {
+      long due = start;
+      for (int run = 0; run < 30; run++) {
+        long now = Math.floorDiv(due + 9, 10) * 10 + 2;
+        due = TimerGrid.precedingBeatNanos(now * MILLI, period * MILLI) / MILLI;
+        assertThat(due - now).isBetween(period - Timers.MAX_BEAT_LEAD.toMillis(), period);
+      }
+      assertThat(due % 250).isZero();
+    }
   }
 
   @ParameterizedTest

@@ -3,7 +3,6 @@ package io.actormesh.runtime.link;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.call.Ticker;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,6 +36,7 @@ public final class Sampler implements AutoCloseable {
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(Sampler.class);
   private static final Ticker TICKER = Ticker.system();
   private static final ScheduledThreadPoolExecutor THREAD = newScheduler();
+  private static int retained;
 
   @SuppressForbidden(
       "the subclass identifies the thread, which must inherit no thread-local values")
@@ -64,7 +64,6 @@ public final class Sampler implements AutoCloseable {
 
   private static ScheduledThreadPoolExecutor newScheduler() {
     var scheduler = new ScheduledThreadPoolExecutor(1, SamplerThread::new);
-    scheduler.setRemoveOnCancelPolicy(true);
     scheduler.setKeepAliveTime(1, TimeUnit.SECONDS);
     scheduler.allowCoreThreadTimeOut(true);
     return scheduler;
@@ -74,9 +73,21 @@ public final class Sampler implements AutoCloseable {
     return Thread.currentThread() instanceof SamplerThread;
   }
 
-  /** Runs a task with a fixed delay, until the result is canceled. */
-  public static Future<?> repeat(Runnable task, long delayNanos) {
-    return THREAD.scheduleWithFixedDelay(task, delayNanos, delayNanos, TimeUnit.NANOSECONDS);
+  /** Keeps the thread alive until {@link #releaseThread}, so that no call has to start it. */
+  public static synchronized void retainThread() {
+    retained++;
+    THREAD.allowCoreThreadTimeOut(false);
+    var unused = THREAD.prestartCoreThread();
+  }
+
+  /** Undoes one {@link #retainThread}. After the last one, the thread ends when it is idle. */
+  public static synchronized void releaseThread() {
+    THREAD.allowCoreThreadTimeOut(--retained == 0);
+  }
+
+  /** Runs a task on the samplers' thread. */
+  public static void execute(Runnable task) {
+    THREAD.execute(task);
   }
 
   /** Runs the check at the next tick. Costs one read if the sampler is already armed. */

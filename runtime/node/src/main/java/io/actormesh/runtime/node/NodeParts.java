@@ -120,7 +120,7 @@ final class NodeParts {
         started.addSync(
             "vitals",
             StopPhase.MONITOR,
-            new NodeVitals(timers(), pools, node.dispatchers),
+            new NodeVitals(Timers.onBeat(system()), pools, node.dispatchers),
             NodeVitals::close);
     this.externals =
         started.add("external services", externals(plan, node, network, clients), Externals::close);

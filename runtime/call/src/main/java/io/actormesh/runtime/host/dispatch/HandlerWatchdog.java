@@ -11,12 +11,12 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Finds the handlers that run for long, on any thread. It has no thread of its own: the deadline
- * sweep samples every 5 ms while calls are open, and the node's monitor every 200 ms. The cost
+ * sweep samples every 5 ms while calls are open, and the node's monitor every 250 ms. The cost
  * depends on the number of threads, and not on the number of actors. This class is thread-safe.
  */
 public final class HandlerWatchdog {
   /** The most that one sample counts. A longer interval means that the whole JVM was paused. */
-  private static final long MAX_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+  private static final long MAX_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final Ticker ticker;
   private final Queue<HandlerSlot> slots = new ConcurrentLinkedQueue<>();
@@ -80,6 +80,16 @@ public final class HandlerWatchdog {
   public synchronized List<RunningHandler> running() {
     sample();
     return slots.stream().map(slot -> slot.running).filter(Objects::nonNull).toList();
+  }
+
+  /** Returns whether any handler is running. Takes no lock and no sample. */
+  public boolean isAnyRunning() {
+    for (HandlerSlot slot : slots) {
+      if (slot.current() != null) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns the number of threads that each running service currently occupies. */
