@@ -128,6 +128,7 @@ class ArchitectureTest {
               "io.actormesh.runtime.ingress.cluster..",
               "io.actormesh.runtime.remote..",
               "io.actormesh.runtime.ingress.proxy..",
+              "io.actormesh.runtime.admin.server..",
               "io.actormesh.runtime.file..",
               "io.actormesh.runtime.node..")
           .should()

@@ -1,7 +1,8 @@
 package io.actormesh.runtime.admin;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
+import io.actormesh.runtime.admin.server.AdminExchanges;
+import io.actormesh.runtime.admin.server.AdminListener;
+import io.actormesh.runtime.admin.server.RequestBody;
 import io.actormesh.runtime.controller.MeshPolicies;
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.events.admin.ConsumerAdmin;
@@ -21,16 +22,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.ConnectionContext;
-import org.apache.pekko.http.javadsl.Http;
-import org.apache.pekko.http.javadsl.ServerBinding;
-import org.apache.pekko.http.javadsl.ServerBuilder;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.headers.Host;
-import org.apache.pekko.http.javadsl.settings.ServerSettings;
-import org.apache.pekko.japi.function.Function;
-import org.apache.pekko.stream.javadsl.Flow;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.concurrent.ExecutionContextExecutor;
@@ -44,9 +38,16 @@ public final class AdminServer {
 
   private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);
 
-  private final ServerBinding binding;
-  private final MountedHandlers handlers;
+  /** The time that the event loop has for its last tasks. */
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
+
+  private final MountedHandlers handlers = new MountedHandlers();
+  private final Sources sources;
+  private final ExecutionContextExecutor executor;
   private final Readiness readiness;
+  private final AdminRoutes probes;
+  private final AdminListener listener;
+  private @Nullable Routes api;
 
   /** Handles all requests whose path starts with a given segment. */
   @FunctionalInterface
@@ -100,33 +101,20 @@ public final class AdminServer {
     CompletionStage<HttpResponse> handle(HttpRequest request);
   }
 
-  /**
-   * Lenient HTTP parser settings for browsers. Browsers leave the characters [ ] | { } unescaped in
-   * query strings. They can also send a very long Cookie header, because it includes the cookies of
-   * all applications on the same host.
-   */
-  private static final Config RELAXED_PARSING =
-      ConfigFactory.parseString(
-          """
-          pekko.http.server.parsing {
-            uri-parsing-mode = relaxed
-            max-header-value-length = 32k
-          }
-          """);
-
-  /** Pekko HTTP would log a malformed Authorization header with its token. */
-  private static final Config NO_HEADER_LOGGING =
-      ConfigFactory.parseString("illegal-header-warnings = off, error-logging-verbosity = simple")
-          .atPath("pekko.http.server.parsing");
-
-  private AdminServer(ServerBinding binding, MountedHandlers handlers, Readiness readiness) {
-    this.binding = binding;
-    this.handlers = handlers;
-    this.readiness = readiness;
+  private AdminServer(ActorSystem<?> system, Sources sources) {
+    this.sources = sources;
+    this.executor = HttpThreads.ADMIN.executor(system);
+    this.readiness = new Readiness(sources.health(), system.scheduler(), executor);
+    this.probes =
+        new AdminRoutes(
+            new ProbeRoutes(readiness, sources.exporter(), executor).routes(), sources.cluster());
+    this.listener =
+        new AdminListener(sources.node() + "-admin-io-", ResourceLimits.ofJvm().adminConnections());
+    sources.metrics().add(readiness::writeMetrics);
   }
 
   /**
-   * Starts the server.
+   * Starts the server, which runs until {@link #stop}.
    *
    * @param host the address to bind to
    * @param port the port to bind to, or 0 for an ephemeral port; see {@link #port()}
@@ -139,40 +127,13 @@ public final class AdminServer {
       int port,
       Optional<Supplier<SSLEngine>> tls,
       Sources sources) {
-    ExecutionContextExecutor executor = HttpThreads.ADMIN.executor(system);
-    Readiness readiness = new Readiness(sources.health(), system.scheduler(), executor);
-    sources.metrics().add(readiness::writeMetrics);
-    AdminRoutes adminRoutes = routes(sources, readiness, executor);
-    AdminGuard guard = new AdminGuard(sources.access(), adminRoutes, executor);
-    Routes routes = request -> guard.handle(request, adminRoutes::handle);
-    MountedHandlers handlers = new MountedHandlers();
-    handlers.add(DashboardPages.SEGMENT, new DashboardPages());
-    Function<HttpRequest, CompletionStage<HttpResponse>> handler =
-        request ->
-            handlers
-                .find(request)
-                .orElse(req -> handle(system, routes, req))
-                .handle(request)
-                .thenApply(response -> CompressedResponses.compressIfAccepted(request, response));
-    ServerBuilder builder = Http.get(system).newServerAt(host, port);
-    return tls.map(engines -> builder.enableHttps(ConnectionContext.httpsServer(engines::get)))
-        .orElse(builder)
-        .withSettings(
-            ServerSettings.create(
-                    RELAXED_PARSING
-                        .withFallback(NO_HEADER_LOGGING)
-                        .withFallback(system.settings().config()))
-                .withRemoteAddressAttribute(true)
-                .withMaxConnections(maxConnections(system))
-                // HEAD is handled like GET, but the response has no body.
-                .withTransparentHeadRequests(true)
-                // Load balancer health checks use HTTP/1.0, which may omit the Host header.
-                .withDefaultHostHeader(Host.create("localhost")))
-        .withMaterializer(HttpThreads.ADMIN.materializer(system))
-        // Use bindFlow(), because bind() would process the responses on the application's
-        // dispatcher.
-        .bindFlow(Flow.of(HttpRequest.class).mapAsync(1, handler))
-        .thenApply(binding -> new AdminServer(binding, handlers, readiness));
+    AdminServer server = new AdminServer(system, sources);
+    return server
+        .listener
+        .bind(host, port, tls, new AdminExchanges(system, server::handle))
+        .exceptionallyCompose(
+            failure -> server.stop().thenCompose(done -> CompletableFuture.failedStage(failure)))
+        .thenApplyAsync(bound -> server, server.executor);
   }
 
   /**
@@ -196,23 +157,26 @@ public final class AdminServer {
 
   /** Returns the bound port. */
   public int port() {
-    return binding.localAddress().getPort();
+    return listener.port();
   }
 
-  /**
-   * Unbinds the port and closes each connection once its responses are sent or the timeout expires.
-   */
-  public CompletionStage<Void> stop(Duration timeout) {
-    return binding.terminate(timeout).thenAccept(terminated -> {});
+  /** Closes the port and its connections. */
+  public CompletionStage<Void> stop() {
+    return listener.stop(STOP_TIMEOUT);
   }
 
-  private static int maxConnections(ActorSystem<?> system) {
-    int configured = system.settings().config().getInt("pekko.http.server.max-connections");
-    return Math.min(configured, ResourceLimits.ofJvm().adminConnections());
+  /** Returns the admin API and the dashboard, which a node that is only probed never creates. */
+  private synchronized Routes api() {
+    if (api == null) {
+      handlers.add(DashboardPages.SEGMENT, new DashboardPages());
+      AdminRoutes routes = routes();
+      AdminGuard guard = new AdminGuard(sources.access(), routes, executor);
+      api = request -> guard.handle(request, routes::handle);
+    }
+    return api;
   }
 
-  private static AdminRoutes routes(
-      Sources sources, Readiness readiness, ExecutionContextExecutor executor) {
+  private AdminRoutes routes() {
     Supplier<NodeStats> localStats =
         () -> NodeStats.of(sources.node(), sources.metrics(), sources.health().warnings());
     MeshRoutes mesh =
@@ -244,27 +208,22 @@ public final class AdminServer {
         sources.cluster());
   }
 
-  private static CompletionStage<HttpResponse> handle(
-      ActorSystem<?> system, Routes routes, HttpRequest request) {
-    if (PolicyRequests.needsBody(request)) {
-      return PolicyRequests.withBody(request, system)
-          .handle(
-              (buffered, failure) ->
-                  failure == null
-                      ? routes.handle(buffered)
-                      : CompletableFuture.completedStage(
-                          DiscardedBody.withConnectionClose(
-                              PolicyRequests.bodyReadError(request, failure))))
-          .thenCompose(response -> response)
-          .exceptionally(failure -> internalError(request, failure));
+  private CompletionStage<HttpResponse> handle(HttpRequest request, RequestBody body) {
+    if (body != RequestBody.COMPLETE && PolicyRequests.needsBody(request)) {
+      return CompletableFuture.completedStage(PolicyRequests.bodyReadError(request, body));
     }
-    return DiscardedBody.discard(request, system)
-        .thenCompose(
-            fullyRead -> {
-              CompletionStage<HttpResponse> response = routes.handle(request);
-              return fullyRead ? response : response.thenApply(DiscardedBody::withConnectionClose);
-            })
-        .exceptionally(failure -> internalError(request, failure));
+    return route(request)
+        .exceptionally(failure -> internalError(request, failure))
+        .thenApply(response -> CompressedResponses.compressIfAccepted(request, response));
+  }
+
+  private CompletionStage<HttpResponse> route(HttpRequest request) {
+    try {
+      Routes routes = probes.find(request).isPresent() ? probes::handle : api();
+      return handlers.find(request).orElse(routes::handle).handle(request);
+    } catch (Exception failure) {
+      return CompletableFuture.failedStage(failure);
+    }
   }
 
   private static HttpResponse internalError(HttpRequest request, Throwable failure) {

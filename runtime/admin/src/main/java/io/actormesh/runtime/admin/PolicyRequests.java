@@ -1,29 +1,22 @@
 package io.actormesh.runtime.admin;
 
+import io.actormesh.runtime.admin.server.RequestBody;
 import io.actormesh.runtime.controller.PolicyChange;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.http.CompressedBodies;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeoutException;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.scaladsl.model.EntityStreamSizeException;
-import org.apache.pekko.util.ByteString;
 
 /** Parses requests that change policies. */
 final class PolicyRequests {
 
-  private static final int MAX_BODY_BYTES = 32 * 1024;
-  private static final int MAX_READ_BYTES = 1024 * 1024;
-  private static final Duration BODY_TIMEOUT = Duration.ofSeconds(5);
+  private static final int MAX_BODY_BYTES = RequestBody.MAX_BYTES;
   private static final Duration DEFAULT_WAIT = Duration.ofSeconds(10);
   private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
@@ -68,37 +61,17 @@ final class PolicyRequests {
     }
   }
 
-  /**
-   * Returns the request with its body buffered in memory. At most {@link #MAX_BODY_BYTES} + 1 bytes
-   * are kept, which is enough to detect an oversized body. The remainder is read and discarded,
-   * because a client may lose the response if the connection is closed while it is still sending.
-   */
-  static CompletionStage<HttpRequest> withBody(HttpRequest request, ActorSystem<?> system) {
-    return request
-        .entity()
-        .withSizeLimit(MAX_READ_BYTES)
-        .getDataBytes()
-        .completionTimeout(BODY_TIMEOUT)
-        .runFold(
-            ByteString.emptyByteString(),
-            (body, chunk) ->
-                body.size() > MAX_BODY_BYTES ? body : body.concat(chunk).take(MAX_BODY_BYTES + 1),
-            system)
-        .thenApply(body -> request.withEntity(request.entity().getContentType(), body));
-  }
-
   /** Returns the error response for a request whose body could not be read. */
-  static HttpResponse bodyReadError(HttpRequest request, Throwable failure) {
-    Throwable cause = StageFailures.unwrap(failure);
+  static HttpResponse bodyReadError(HttpRequest request, RequestBody body) {
     String path = request.getUri().path();
-    if (cause instanceof EntityStreamSizeException) {
+    if (body == RequestBody.TOO_LARGE) {
       return tooLarge(new TooLargeException(), path);
     }
-    return cause instanceof TimeoutException
+    return body == RequestBody.TIMED_OUT
         ? JsonResponses.problem(
             FailureCode.BODY_TIMEOUT,
             408,
-            "The request body was not received within " + BODY_TIMEOUT.toSeconds() + " s.",
+            "The request body was not received within " + RequestBody.TIMEOUT.toSeconds() + " s.",
             path)
         : JsonResponses.problem(
             FailureCode.BAD_REQUEST, 400, "The request body is incomplete.", path);

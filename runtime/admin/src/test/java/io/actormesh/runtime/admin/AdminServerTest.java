@@ -191,7 +191,7 @@ class AdminServerTest {
 
   @AfterEach
   void stop() throws Exception {
-    server.stop(Duration.ofSeconds(1)).toCompletableFuture().get(10, TimeUnit.SECONDS);
+    server.stop().toCompletableFuture().get(10, TimeUnit.SECONDS);
     exporter.close();
   }
 
@@ -591,8 +591,41 @@ class AdminServerTest {
         .timeout(Duration.ofSeconds(20));
   }
 
+  @Test
+  void answersPipelinedRequestsInOrderAfterAHalfClose() throws Exception {
+    try (Socket client = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+      client.setSoTimeout(10_000);
+      String requests =
+          """
+          GET //mesh/v1/services HTTP/1.1
+
+          POST /mesh/v1/nodes HTTP/1.1
+          Transfer-Encoding: chunked
+
+          2
+          ab
+          0
+
+          HEAD /missing HTTP/1.1
+
+          GET /health/live HTTP/1.1
+
+          """
+              .replace("\n", "\r\n");
+      client.getOutputStream().write(requests.getBytes(UTF_8));
+      client.shutdownOutput();
+
+      assertThat(new String(client.getInputStream().readAllBytes(), UTF_8))
+          .containsSubsequence("HTTP/1.1 200", "HTTP/1.1 405", "HTTP/1.1 404", "HTTP/1.1 200")
+          .doesNotContain("Path not found");
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({
+    "GET /%zz HTTP/1.0, 400",
+    "GET / NONSENSE, 400",
+    "GET /health/live?a=[|] HTTP/1.0, 200",
     "GET /health/live HTTP/1.0, 200",
     "HEAD /health/live HTTP/1.0, 200",
     "HEAD /metrics HTTP/1.0, 200",

@@ -76,6 +76,11 @@ public final class LinkLoops {
     return loops;
   }
 
+  /** Starts one event loop that runs no inline tasks, for a server that must never be blocked. */
+  public static LinkLoops single(String threadPrefix) {
+    return new LinkLoops(group(1, threadPrefix, Epoll.isAvailable()), Epoll.isAvailable());
+  }
+
   /** Returns whether Netty has the API for a {@link HandoverLoop}, which version 4.1 lacks. */
   private static boolean canChangeThreads() {
     try {

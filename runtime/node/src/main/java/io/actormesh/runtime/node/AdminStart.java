@@ -20,6 +20,7 @@ import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.controller.MeshMember;
 import io.actormesh.runtime.events.admin.RoutedConsumerAdmin;
 import io.actormesh.runtime.http.ServerTls;
+import io.actormesh.runtime.node.StartedParts.StopPhase;
 import io.actormesh.runtime.policy.EffectivePolicy;
 import io.actormesh.runtime.stream.HttpThreads;
 import io.actormesh.runtime.tap.LiveCallFeed;
@@ -132,7 +133,8 @@ final class AdminStart implements AdminPort {
             sources)
         .thenCompose(
             started -> {
-              server = started;
+              server =
+                  hooks.started.add("admin port", StopPhase.DEFAULT, started, AdminServer::stop);
               return serveContactPoint(started);
             });
   }

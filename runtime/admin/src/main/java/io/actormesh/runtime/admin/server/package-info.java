@@ -1,0 +1,8 @@
+/**
+ * The HTTP/1.1 server of the admin port. It uses Netty, which a node has loaded for its links, and
+ * converts requests to Pekko HTTP's model.
+ */
+@NullMarked
+package io.actormesh.runtime.admin.server;
+
+import org.jspecify.annotations.NullMarked;
