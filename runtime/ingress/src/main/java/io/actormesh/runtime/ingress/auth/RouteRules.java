@@ -21,6 +21,7 @@ final class RouteRules {
   private final GlobIndex<PatternRules> byPath = new GlobIndex<>();
   private final MatchedRules.Coverage coverage;
   private final boolean grantsByValue;
+  private final MatchedRules forAnyRequest;
 
   /**
    * Selects the patterns of a route.
@@ -49,6 +50,7 @@ final class RouteRules {
       }
     }
     this.fixed = List.copyOf(always);
+    this.forAnyRequest = new MatchedRules(fixed, rules -> true, coverage);
     this.grantsByValue = conditional.stream().anyMatch(rules -> !rules.allowed.isEmpty());
   }
 
@@ -64,7 +66,7 @@ final class RouteRules {
 
   /** Returns the rules that apply regardless of the values of the parameters. */
   MatchedRules forAnyRequest() {
-    return new MatchedRules(fixed, rules -> true, coverage);
+    return forAnyRequest;
   }
 
   /** Returns the rules for a request whose parameters have the given, decoded spellings. */
@@ -99,6 +101,9 @@ final class RouteRules {
     List<PatternRules> matching = new ArrayList<>();
     byPath.find(path.toString(), matching);
     matching.removeIf(rules -> !rules.pattern.matchesMethod(method));
+    if (matching.isEmpty()) {
+      return forAnyRequest;
+    }
     matching.addAll(fixed);
     return new MatchedRules(matching, rules -> true, coverage);
   }
