@@ -19,10 +19,12 @@ public final class Identity {
 
   /** Returns whether {@code text} is a valid identity. */
   public static boolean isValid(String text) {
-    return !text.isEmpty()
-        && text.length() <= MAX_LENGTH
-        && text.strip().length() == text.length()
-        && text.chars().noneMatch(Character::isISOControl);
+    boolean valid =
+        !text.isEmpty() && text.length() <= MAX_LENGTH && text.strip().length() == text.length();
+    for (int i = 0; valid && i < text.length(); i++) {
+      valid = !Character.isISOControl(text.charAt(i));
+    }
+    return valid;
   }
 
   /**
