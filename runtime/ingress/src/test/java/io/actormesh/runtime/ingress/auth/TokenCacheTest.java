@@ -28,7 +28,7 @@ import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Counts the tokens that are passed to the executor, which are those that are not cached. */
+/** Tests the token cache by counting the verifications that are passed to the executor. */
 class TokenCacheTest {
 
   /** A size that holds about twelve of this test's tokens. */
