@@ -1,8 +1,5 @@
 package io.actormesh.state;
 
-import java.util.ArrayList;
-import org.apache.pekko.util.ByteString;
-import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -11,14 +8,17 @@ import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.ReminderStore;
+import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import io.actormesh.test.database.PostgresServer;
 import io.actormesh.test.database.Sql;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -171,7 +171,9 @@ class PostgresGrowthTest {
     List<ReminderChanges.Change> changes = new ArrayList<>();
     for (int i = 1; i <= 9; i++) {
       // The last reminder has changed since it was read.
-      var read = new StoredReminder("lease", "k" + i, "due", i < 9 ? 5 : 4, 0, 5, 0, "t", ByteString.emptyByteString());
+      var read =
+          new StoredReminder(
+              "lease", "k" + i, "due", i < 9 ? 5 : 4, 0, 5, 0, "t", ByteString.emptyByteString());
       changes.add(new ReminderChanges.Change(read, i <= 3 ? read.rescheduled(6, 7, 1) : null));
     }
     long before = reads();
@@ -183,7 +185,8 @@ class PostgresGrowthTest {
 
     assertThat(reads() - before).isLessThan(50);
     assertThat(server.count("actormesh_reminder where service = 'lease'")).isEqualTo(995);
-    assertThat(server.count("actormesh_reminder where due = 6 and next_try = 7 and failures = 1")).isEqualTo(3);
+    assertThat(server.count("actormesh_reminder where due = 6 and next_try = 7 and failures = 1"))
+        .isEqualTo(3);
   }
 
   /** At about 200 rows, only the primary key has a second level, which raises its cost. */

@@ -1,26 +1,8 @@
 package io.actormesh.durable.topics;
 
-import java.util.List;
-import java.util.Set;
-import java.util.Queue;
-import java.util.Collections;
-import java.util.IdentityHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import io.actormesh.runtime.events.Topic;
-import io.actormesh.runtime.events.Event;
-import io.actormesh.runtime.events.EventConsumer;
-import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.node.MeshNodeBuilder;
-import io.actormesh.runtime.node.DurableEntity;
-import io.actormesh.runtime.node.EntityDecision;
-import io.actormesh.runtime.node.Placement;
-import org.apache.pekko.Done;
-import org.apache.pekko.actor.typed.ActorRef;
-import static java.util.concurrent.CompletableFuture.completedFuture;
 import static io.actormesh.fixtures.TopicMesh.NEWS;
 import static io.actormesh.fixtures.TopicMesh.eventually;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,12 +10,30 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.fixtures.Inbox;
 import io.actormesh.fixtures.TopicMesh;
 import io.actormesh.fixtures.TopicMesh.Note;
+import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.events.Event;
+import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.events.Subscription;
+import io.actormesh.runtime.events.Topic;
+import io.actormesh.runtime.node.DurableEntity;
+import io.actormesh.runtime.node.EntityDecision;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.node.Placement;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,11 +52,16 @@ class EmbeddedTopicTest {
 
   private MeshNode start(String services) {
     return start(
-        MeshNode.builder().host(NEWS).host(mail.contract, mail::create).subscribe(Subscription.fromNow(NEWS, mail.contract), TopicMesh::put), services);
+        MeshNode.builder()
+            .host(NEWS)
+            .host(mail.contract, mail::create)
+            .subscribe(Subscription.fromNow(NEWS, mail.contract), TopicMesh::put),
+        services);
   }
 
   private MeshNode start(MeshNodeBuilder builder, String services) {
-    return builder.config(
+    return builder
+        .config(
             ConfigFactory.parseMap(
                 Map.of(
                     "actormesh.state.directory", folder.toString(),
@@ -86,7 +91,10 @@ class EmbeddedTopicTest {
                 DurableEntity.builder(book, Notes.class, Note.class)
                     .emptyState(key -> new Note(key))
                     .fold((state, event) -> state)
-                    .on(Add.class, Add::replyTo, (state, add) -> EntityDecision.persist(add.notes(), next -> Done.done()))
+                    .on(
+                        Add.class,
+                        Add::replyTo,
+                        (state, add) -> EntityDecision.persist(add.notes(), next -> Done.done()))
                     .build(),
                 Placement.keyed("key"));
     for (String name : List.of("a", "b", "c")) {
@@ -94,7 +102,9 @@ class EmbeddedTopicTest {
       builder
           .host(inbox.contract, inbox::create)
           .subscribe(Subscription.fromNow(topic, inbox.contract), (it, client) -> take.apply(it))
-          .consume(EventConsumer.fromNow("reader-" + name, book, Notes.class), (it, clients) -> take.apply(it));
+          .consume(
+              EventConsumer.fromNow("reader-" + name, book, Notes.class),
+              (it, clients) -> take.apply(it));
     }
 
     try (MeshNode node = start(builder, "notes,book,a,b,c")) {
