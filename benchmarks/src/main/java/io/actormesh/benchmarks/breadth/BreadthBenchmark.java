@@ -15,30 +15,21 @@ public final class BreadthBenchmark {
 
   private BreadthBenchmark() {}
 
-  public static void main(String[] prefixes) {
+  public static void main(String[] prefixes) throws SQLException {
+    EventStore database = new EventStore();
+    int warmUp = Integer.getInteger("breadth.warm-up", prefixes.length == 0 ? 3 : 20);
+    Suite suite = new Suite(List.of(prefixes), warmUp, database.serverPid());
     // After Ctrl-C, the remaining rows would start and stop nodes during the JVM's shutdown.
     Thread halt = new Thread(() -> Runtime.getRuntime().halt(130));
     Runtime.getRuntime().addShutdownHook(halt);
-    boolean succeeded = false;
-    try {
-      succeeded = run(List.of(prefixes));
-    } catch (SQLException e) {
-      e.printStackTrace();
-    }
-    Runtime.getRuntime().removeShutdownHook(halt);
-    System.exit(succeeded ? 0 : 1);
-  }
-
-  private static boolean run(List<String> prefixes) throws SQLException {
-    EventStore database = new EventStore();
-    int warmUp = Integer.getInteger("breadth.warm-up", prefixes.isEmpty() ? 3 : 20);
-    Suite suite = new Suite(prefixes, warmUp, database.serverPid());
     suite.group("call/", () -> CallRows.run(suite));
     suite.group("http/", () -> HttpRows.run(suite));
+    BroadcastRows.run(suite);
     suite.group("guard/", () -> GuardRows.run(suite));
     suite.group("client/", () -> ClientRows.run(suite));
     suite.group("entity/", () -> EntityRows.run(suite, database));
     suite.group("delivery/", () -> DeliveryRows.run(suite, database));
-    return suite.report();
+    Runtime.getRuntime().removeShutdownHook(halt);
+    System.exit(suite.report() ? 0 : 1);
   }
 }

@@ -55,7 +55,11 @@ final class Sockets implements AutoCloseable {
   private final List<DataInputStream> inputs = new ArrayList<>();
 
   Sockets(int port) throws IOException {
-    for (int i = 0; i < CONNECTIONS; i++) {
+    this(port, CONNECTIONS);
+  }
+
+  Sockets(int port, int connections) throws IOException {
+    for (int i = 0; i < connections; i++) {
       Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
       socket.setTcpNoDelay(true);
       socket.setSoTimeout(20_000);
@@ -135,7 +139,20 @@ final class Sockets implements AutoCloseable {
     }
   }
 
-  private void send(Supplier<byte[]> bytes) throws IOException {
+  /** Expects {@code count} server-sent events with the given data on each connection. */
+  void expectEvents(int count, String data) throws IOException {
+    for (DataInputStream input : inputs) {
+      for (int received = 0; received < count; ) {
+        String line = readLine(input);
+        if (line.startsWith("data:")) {
+          Batches.check(line.endsWith(data), line);
+          received++;
+        }
+      }
+    }
+  }
+
+  void send(Supplier<byte[]> bytes) throws IOException {
     for (Socket socket : sockets) {
       socket.getOutputStream().write(bytes.get());
     }
