@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jetbrains.annotations.ApiStatus;
@@ -50,6 +51,7 @@ public final class NodeVitals implements AutoCloseable {
   private volatile List<StarvedPoolDetector> poolDetectors = List.of();
   private List<WatchedThreads> watchedPools = List.of();
   private final HeapPressure heap = new HeapPressure();
+  private final AtomicBoolean closed = new AtomicBoolean();
   private volatile boolean hadHandlers;
   private long heapCollections;
   private boolean heapLogged;
@@ -234,7 +236,9 @@ public final class NodeVitals implements AutoCloseable {
    */
   @Override
   public void close() {
-    polling.cancel();
-    Sampler.releaseThread();
+    if (!closed.getAndSet(true)) {
+      polling.cancel();
+      Sampler.releaseThread();
+    }
   }
 }
