@@ -37,8 +37,8 @@ final class ResponseWriter {
   private static final int UNCOUNTED_BYTES = 1024;
 
   /**
-   * The maximum number of chunks in flight from a stream whose last chunk was small. With a single
-   * one, each server-sent event would wake the stream's actor a second time.
+   * The maximum number of chunks in flight from a stream whose last chunk was small. With a window
+   * of 1, each server-sent event would wake the stream's actor a second time.
    */
   private static final int STREAM_WINDOW = 4;
 

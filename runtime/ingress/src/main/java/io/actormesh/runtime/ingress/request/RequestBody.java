@@ -249,8 +249,8 @@ public final class RequestBody {
   }
 
   /**
-   * Reserves memory for the fields beside a streamed argument, and for its body if that has arrived
-   * whole. The stream limit bounds the buffers of any other body.
+   * Reserves memory for the fields beside a streamed argument, and for a body that has arrived
+   * whole. The limit of open streams bounds the buffers of a body that is still arriving.
    */
   public void reserveFields(RequestExchange exchange, long fieldBytes) {
     reserveFields(exchange, fieldBytes, OptionalLong.empty(), 0);
