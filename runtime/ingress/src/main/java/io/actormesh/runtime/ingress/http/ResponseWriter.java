@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.MediaTypes;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -37,10 +38,11 @@ final class ResponseWriter {
   private static final int UNCOUNTED_BYTES = 1024;
 
   /**
-   * The maximum number of chunks in flight from a stream whose last chunk was small. With a window
-   * of 1, each server-sent event would wake the stream's actor a second time.
+   * The maximum number of small chunks of server-sent events in flight. With a window of 1, each
+   * event would wake the stream's actor a second time. Other bodies keep that window, because their
+   * elements are combined into one chunk while a write is pending.
    */
-  private static final int STREAM_WINDOW = 4;
+  private static final int EVENT_WINDOW = 4;
 
   private final HttpServerContext server;
   private final ClientConnection client;
@@ -208,9 +210,11 @@ final class ResponseWriter {
     output.startStreaming(
         response,
         published == null ? response.entity().getContentLengthOption() : published.length());
+    boolean events =
+        response.entity().getContentType().mediaType().equals(MediaTypes.TEXT_EVENT_STREAM);
     BodySubscriber<ByteString> subscriber =
         new BodySubscriber<>(
-            published == null ? STREAM_WINDOW : 1,
+            events ? EVENT_WINDOW : 1,
             client.buffers(),
             ByteString::size,
             bytes -> output.writeChunk(Unpooled.wrappedBuffer(bytes.toArrayUnsafe())),
