@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the requests of one connection, and has them answered in order. Runs on the event loop. */
+/** The requests of one connection, whose responses are sent in order. Runs on the event loop. */
 final class AdminConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   private static final Logger LOG = LoggerFactory.getLogger(AdminConnection.class);

@@ -37,15 +37,9 @@ import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.SharedKillSwitch;
 import org.apache.pekko.stream.javadsl.Sink;
-import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts between Netty's messages and Pekko HTTP's model, on the admin dispatcher.
- *
- * @hidden
- */
-@ApiStatus.Internal
+/** Converts between Netty's messages and Pekko HTTP's model, on the admin dispatcher. */
 public final class AdminExchanges {
 
   private final ActorSystem<?> system;

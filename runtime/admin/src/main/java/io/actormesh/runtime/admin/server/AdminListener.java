@@ -19,14 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
-import org.jetbrains.annotations.ApiStatus;
 
-/**
- * The socket of the admin port. It has its own event loop, which no application code can block.
- *
- * @hidden
- */
-@ApiStatus.Internal
+/** The socket of the admin port. It has its own event loop, which no application code can block. */
 public final class AdminListener {
 
   /** Longer than the longest wait of a policy change. */

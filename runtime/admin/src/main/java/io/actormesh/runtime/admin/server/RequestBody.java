@@ -1,15 +1,11 @@
 package io.actormesh.runtime.admin.server;
 
 import java.time.Duration;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The result of reading a request body. The body is read before the response is sent, because
  * closing a connection while the client is still sending can make the client lose the response.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public enum RequestBody {
   COMPLETE,
   TOO_LARGE,
