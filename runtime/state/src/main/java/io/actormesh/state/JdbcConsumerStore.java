@@ -199,9 +199,17 @@ final class JdbcConsumerStore implements ConsumerStore {
 
   @Override
   public int retryAll(RegisteredConsumer consumer) {
-    return runUpgraded(
-        connection ->
-            DeliveryFailures.retryAll(connection, database, consumer.id(), clock.millis()));
+    Work<Integer> retry =
+        it -> DeliveryFailures.retryAll(it, database, consumer.id(), clock.millis());
+    if (database == Database.POSTGRESQL) {
+      return runUpgraded(retry);
+    }
+    // In H2, a claim waits for locked rows, so both must take the consumer's lock first.
+    return inTransaction(
+        transaction -> {
+          var unused = ConsumerRegistry.lock(transaction, consumer.id());
+          return retry.execute(transaction);
+        });
   }
 
   @Override
