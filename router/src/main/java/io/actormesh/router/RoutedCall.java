@@ -1,5 +1,6 @@
 package io.actormesh.router;
 
+import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,14 @@ public interface RoutedCall {
    */
   default boolean from(String group) {
     return false;
+  }
+
+  /**
+   * Returns the node's own predicate behind {@link #from}, whose results never change and may be
+   * cached, or null if the call comes from another node.
+   */
+  default @Nullable Predicate<String> fixedGroups() {
+    return null;
   }
 
   /** Returns the value that identifies the client's session, or 0 if the call has no session. */

@@ -11,12 +11,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the rules that may match a call, in their order and without visiting the others. Each rule
- * is indexed by the values of one condition, so the caller must still test a candidate. Immutable.
+ * is indexed by the values of one condition, so the caller must still test a candidate.
+ * Thread-safe.
  *
  * @hidden
  */
@@ -32,6 +35,18 @@ public final class CallMatchIndex {
   /** A condition that lists its values. Without an attribute, it concerns the ingress route. */
   private record Condition(Optional<CallAttribute> attribute, Set<String> values) {}
 
+  /** The index of the rules that accept a node with the given groups. */
+  private record NodeIndex(Predicate<String> groups, CallMatchIndex index) {}
+
+  private record Rule(int position, List<Condition> conditions, Set<String> groups) {
+    boolean accepts(Predicate<String> node) {
+      return groups.isEmpty() || groups.stream().anyMatch(node);
+    }
+  }
+
+  private final List<Rule> rules;
+  private final boolean dependsOnGroups;
+  private volatile @Nullable NodeIndex ofNode;
   private final List<Integer> unindexed = new ArrayList<>();
   private final Map<String, List<Integer>> byRoute = new HashMap<>();
   private final Column[] columns;
@@ -43,26 +58,33 @@ public final class CallMatchIndex {
    */
   public <T> CallMatchIndex(
       List<T> rules, Function<T, CallMatch> when, Function<T, Set<String>> routes) {
-    List<List<Condition>> all =
-        rules.stream().map(rule -> conditions(when.apply(rule), routes.apply(rule))).toList();
+    this(
+        IntStream.range(0, rules.size())
+            .mapToObj(i -> rule(i, when.apply(rules.get(i)), routes.apply(rules.get(i))))
+            .toList());
+  }
+
+  private CallMatchIndex(List<Rule> rules) {
+    this.rules = rules;
+    this.dependsOnGroups = rules.stream().anyMatch(rule -> !rule.groups().isEmpty());
     Map<Condition, Integer> uses = new HashMap<>();
-    all.forEach(conditions -> conditions.forEach(each -> uses.merge(each, 1, Integer::sum)));
+    rules.forEach(rule -> rule.conditions().forEach(each -> uses.merge(each, 1, Integer::sum)));
     Map<CallAttribute, Map<String, List<Integer>>> byAttribute = new HashMap<>();
-    for (int position = 0; position < all.size(); position++) {
-      if (all.get(position).isEmpty()) {
-        unindexed.add(position);
+    for (Rule rule : rules) {
+      if (rule.conditions().isEmpty()) {
+        unindexed.add(rule.position());
         continue;
       }
       Condition rarest =
           Collections.min(
-              all.get(position), Comparator.comparingInt(each -> uses.getOrDefault(each, 0)));
+              rule.conditions(), Comparator.comparingInt(each -> uses.getOrDefault(each, 0)));
       Map<String, List<Integer>> positions =
           rarest
               .attribute()
               .map(attribute -> byAttribute.computeIfAbsent(attribute, any -> new HashMap<>()))
               .orElse(byRoute);
       for (String value : rarest.values()) {
-        positions.computeIfAbsent(value, any -> new ArrayList<>(1)).add(position);
+        positions.computeIfAbsent(value, any -> new ArrayList<>(1)).add(rule.position());
       }
     }
     columns =
@@ -71,7 +93,7 @@ public final class CallMatchIndex {
             .toArray(Column[]::new);
   }
 
-  private static List<Condition> conditions(CallMatch when, Set<String> routes) {
+  private static Rule rule(int position, CallMatch when, Set<String> routes) {
     List<Condition> conditions = new ArrayList<>();
     if (!routes.isEmpty()) {
       conditions.add(new Condition(Optional.empty(), routes));
@@ -82,7 +104,7 @@ public final class CallMatchIndex {
                 conditions.add(
                     new Condition(Optional.of(attribute), CallMatch.forms(attribute, values))));
     conditions.removeIf(condition -> condition.values().contains(CallMatch.PRESENT));
-    return conditions;
+    return new Rule(position, conditions, when.groups());
   }
 
   /**
@@ -92,6 +114,24 @@ public final class CallMatchIndex {
    * @param operationRoutes the ingress routes of the call's operation
    */
   public int next(int from, RoutedCall call, @Nullable String route, List<String> operationRoutes) {
+    Predicate<String> groups = dependsOnGroups ? call.fixedGroups() : null;
+    return (groups == null ? this : forNode(groups)).search(from, call, route, operationRoutes);
+  }
+
+  private CallMatchIndex forNode(Predicate<String> groups) {
+    NodeIndex current = ofNode;
+    if (current == null || !current.groups().equals(groups)) {
+      current =
+          new NodeIndex(
+              groups,
+              new CallMatchIndex(rules.stream().filter(rule -> rule.accepts(groups)).toList()));
+      ofNode = current;
+    }
+    return current.index();
+  }
+
+  private int search(
+      int from, RoutedCall call, @Nullable String route, List<String> operationRoutes) {
     int next = first(unindexed, from);
     for (Column column : columns) {
       String value = CallMatch.stringValue(column.attribute().of(call));

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,8 +45,13 @@ class CallMatchIndexTest {
       @Nullable String tenant,
       @Nullable Object id,
       @Nullable String route,
-      List<String> routes)
+      List<String> routes,
+      @Override @Nullable Predicate<String> fixedGroups)
       implements RoutedCall {
+    @Override
+    public boolean from(String group) {
+      return fixedGroups == null ? group.equals("b") : fixedGroups.test(group);
+    }
 
     @Override
     public @Nullable String header(String name) {
@@ -102,7 +108,7 @@ class CallMatchIndexTest {
     Stream.of("identity", "header:t", "argument:id")
         .filter(name -> random.nextInt(3) == 0)
         .forEach(name -> when.put(attribute(name), values()));
-    return new Rule(new CallMatch(when), values());
+    return new Rule(new CallMatch(when, values()), values());
   }
 
   @Test
@@ -110,17 +116,26 @@ class CallMatchIndexTest {
     for (int round = 0; round < 100; round++) {
       List<Rule> rules = Stream.generate(this::rule).limit(30).toList();
       var index = new CallMatchIndex(rules, Rule::when, Rule::routes);
+      var list = new RuleList<>(rules, Rule::when);
       for (int i = 0; i < 50; i++) {
         String tenant =
             i % 10 == 0 ? HeaderDigest.of(LONG) : i % 10 == 1 ? "\u00c3\u00a9" : value();
         Call call =
             new Call(
-                value(), tenant, i % 3 == 0 ? (Object) 7 : value(), value(), List.copyOf(values()));
+                value(),
+                tenant,
+                i % 3 == 0 ? (Object) 7 : value(),
+                value(),
+                List.copyOf(values()),
+                i % 4 == 0 ? null : values()::contains);
 
         assertThat(
                 candidates(index, call).stream().filter(n -> rules.get(n).matches(call)).toList())
             .isEqualTo(
                 IntStream.range(0, 30).filter(n -> rules.get(n).matches(call)).boxed().toList());
+        assertThat(list.firstMatch(call))
+            .isSameAs(
+                rules.stream().filter(rule -> rule.when.matches(call)).findFirst().orElse(null));
       }
     }
   }
@@ -136,7 +151,40 @@ class CallMatchIndexTest {
     }
     var index = new CallMatchIndex(rules, Rule::when, Rule::routes);
 
-    assertThat(candidates(index, new Call("ann", "t500", null, "GET /7", List.of())))
+    assertThat(candidates(index, new Call("ann", "t500", null, "GET /7", List.of(), null)))
         .containsExactly(15, 1000);
+  }
+
+  @Test
+  void firstMatchTestsNoRuleOfAnotherTenantOrGroup() {
+    List<CallMatch> rules = new ArrayList<>();
+    for (int i = 0; i < 1000; i++) {
+      rules.add(new CallMatch(Map.of(attribute("header:t"), Set.of("t" + i))));
+      rules.add(new CallMatch(Map.of(), Set.of("zone:" + i)));
+    }
+    List<CallMatch> tested = new ArrayList<>();
+    List<String> groupTests = new ArrayList<>();
+    var list =
+        new RuleList<>(
+            rules,
+            rule -> {
+              tested.add(rule);
+              return rule;
+            });
+    Call call =
+        new Call(
+            null,
+            "t900",
+            null,
+            null,
+            List.of(),
+            group -> groupTests.add(group) && group.equals("zone:800"));
+    assertThat(list.firstMatch(call)).isSameAs(rules.get(1601));
+    tested.clear();
+    groupTests.clear();
+
+    assertThat(list.firstMatch(call)).isSameAs(rules.get(1601));
+    assertThat(tested).containsExactly(rules.get(1601));
+    assertThat(groupTests).containsExactly("zone:800");
   }
 }

@@ -27,6 +27,7 @@ import io.netty.buffer.ByteBufAllocator;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
+import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -430,6 +431,11 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
   @Override
   public boolean from(String group) {
     return target.groups().test(group);
+  }
+
+  @Override
+  public Predicate<String> fixedGroups() {
+    return target.groups();
   }
 
   @Override

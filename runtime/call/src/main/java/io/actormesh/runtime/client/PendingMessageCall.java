@@ -73,4 +73,9 @@ record PendingMessageCall(
   public boolean from(String group) {
     return groups.test(group);
   }
+
+  @Override
+  public Predicate<String> fixedGroups() {
+    return groups;
+  }
 }

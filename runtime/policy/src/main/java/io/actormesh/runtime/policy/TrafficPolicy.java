@@ -5,6 +5,7 @@ import io.actormesh.router.RoutedCall;
 import io.actormesh.router.traffic.CallMatch;
 import io.actormesh.router.traffic.FaultRule;
 import io.actormesh.router.traffic.MirrorRule;
+import io.actormesh.router.traffic.RuleList;
 import io.actormesh.router.traffic.TrafficRule;
 import io.actormesh.runtime.call.Priority;
 import java.util.List;
@@ -37,9 +38,9 @@ public record TrafficPolicy(
 
   public TrafficPolicy {
     routes = List.copyOf(routes);
-    faults = List.copyOf(faults);
-    mirrors = List.copyOf(mirrors);
-    priorities = List.copyOf(priorities);
+    faults = new RuleList<>(faults, FaultRule::when);
+    mirrors = new RuleList<>(mirrors, MirrorRule::when);
+    priorities = new RuleList<>(priorities, PriorityRule::when);
     failoverClusters = List.copyOf(failoverClusters);
   }
 
@@ -47,13 +48,22 @@ public record TrafficPolicy(
    * Returns the priority of the first rule that matches a call, or {@code null} if no rule matches.
    */
   public @Nullable Priority priority(RoutedCall call) {
-    for (int i = 0; i < priorities.size(); i++) {
-      PriorityRule rule = priorities.get(i);
-      if (rule.when().matches(call)) {
-        return rule.priority();
-      }
-    }
-    return null;
+    PriorityRule rule = firstMatch(priorities, call);
+    return rule == null ? null : rule.priority();
+  }
+
+  /** Returns the first fault rule that matches a call, or {@code null}. */
+  public @Nullable FaultRule fault(RoutedCall call) {
+    return firstMatch(faults, call);
+  }
+
+  /** Returns the first mirror rule that matches a call, or {@code null}. */
+  public @Nullable MirrorRule mirror(RoutedCall call) {
+    return firstMatch(mirrors, call);
+  }
+
+  private static <T> @Nullable T firstMatch(List<T> indexed, RoutedCall call) {
+    return ((RuleList<T>) indexed).firstMatch(call);
   }
 
   /** Returns the call attributes that the rules read. */

@@ -7,7 +7,6 @@ import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
-import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -64,13 +63,7 @@ final class FaultLayer implements CallLayer {
   }
 
   private @Nullable FaultRule policyFault(Call<?> call) {
-    List<FaultRule> faults = call.service.traffic().faults();
-    for (int i = 0; i < faults.size(); i++) {
-      FaultRule fault = faults.get(i);
-      if (fault.when().matches(call)) {
-        return random.nextDouble() < fault.share() ? fault : null;
-      }
-    }
-    return null;
+    FaultRule fault = call.service.traffic().fault(call);
+    return fault != null && random.nextDouble() < fault.share() ? fault : null;
   }
 }
