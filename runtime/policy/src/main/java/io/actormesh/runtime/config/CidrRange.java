@@ -6,7 +6,14 @@ import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
@@ -19,9 +26,50 @@ import org.jetbrains.annotations.ApiStatus;
 public final class CidrRange {
 
   private final IpSubnetFilterRule rule;
+  private final int prefixLength;
+  private final InetAddress address;
 
   private CidrRange(InetAddress address, int prefixLength) {
     this.rule = new IpSubnetFilterRule(address, prefixLength, IpFilterRuleType.ACCEPT);
+    this.prefixLength = prefixLength;
+    this.address = address;
+  }
+
+  /**
+   * Returns a predicate that tests with a binary search whether any of the ranges contains an
+   * address. Invalid ranges are ignored.
+   */
+  public static Predicate<InetAddress> anyOf(List<String> ranges) {
+    NavigableMap<byte[], CidrRange> disjoint =
+        new TreeMap<>(
+            Comparator.<byte[]>comparingInt(bytes -> bytes.length)
+                .thenComparing(Arrays::compareUnsigned));
+    // Two ranges are either disjoint or nested, so a range is redundant if a wider one contains its
+    // address.
+    ranges.stream()
+        .map(CidrRange::parse)
+        .flatMap(Optional::stream)
+        .sorted(Comparator.comparingInt(range -> range.prefixLength))
+        .forEachOrdered(
+            range -> {
+              if (!contains(disjoint, range.address)) {
+                disjoint.put(range.firstAddress(), range);
+              }
+            });
+    return address -> !disjoint.isEmpty() && contains(disjoint, address);
+  }
+
+  private static boolean contains(NavigableMap<byte[], CidrRange> disjoint, InetAddress address) {
+    Map.Entry<byte[], CidrRange> nearest = disjoint.floorEntry(address.getAddress());
+    return nearest != null && nearest.getValue().contains(address);
+  }
+
+  private byte[] firstAddress() {
+    byte[] first = address.getAddress();
+    for (int bit = prefixLength; bit < first.length * 8; bit++) {
+      first[bit / 8] &= (byte) ~(0x80 >> (bit % 8));
+    }
+    return first;
   }
 
   /**

@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Finds a client's address among the hops that trusted proxies report. Entries to the left of the
@@ -13,10 +14,10 @@ import java.util.Optional;
  */
 public final class ClientAddresses {
 
-  private final List<CidrRange> trusted;
+  private final Predicate<InetAddress> trusted;
 
   public ClientAddresses(List<String> trustedProxies) {
-    this.trusted = trustedProxies.stream().map(CidrRange::parse).flatMap(Optional::stream).toList();
+    this.trusted = CidrRange.anyOf(trustedProxies);
   }
 
   /**
@@ -60,11 +61,6 @@ public final class ClientAddresses {
 
   /** Returns whether the address belongs to a proxy that is trusted to report client addresses. */
   public boolean isTrusted(InetAddress address) {
-    for (CidrRange network : trusted) {
-      if (network.contains(address)) {
-        return true;
-      }
-    }
-    return false;
+    return trusted.test(address);
   }
 }

@@ -40,11 +40,17 @@ public final class ProxyExtension implements IngressExtension {
       }
     }
     return new Matcher(
-        new RouteIndex<>(rules, rule -> rule.settings.host(), rule -> rule.settings.match()),
+        new RouteIndex<>(
+            rules,
+            rule -> rule.settings.host(),
+            rule -> rule.settings.match(),
+            ProxyRule::answersPreflight),
+        new MatchConditions(routes.stream().map(ProxyRouteSettings::match).toList()),
         rules.stream().anyMatch(rule -> rule.cors != null));
   }
 
-  private record Matcher(RouteIndex<ProxyRule> index, boolean hasCors) implements RouteMatcher {
+  private record Matcher(RouteIndex<ProxyRule> index, MatchConditions conditions, boolean hasCors)
+      implements RouteMatcher {
     @Override
     public @Nullable IngressRoute match(RequestExchange exchange, String path) {
       String host = index.dependsOnHost() ? exchange.request.getUri().getHost().address() : "";
@@ -53,7 +59,12 @@ public final class ProxyExtension implements IngressExtension {
               host,
               ProxyPaths.matched(exchange, path),
               exchange.isGrpc(),
-              each -> each.accepts(exchange, path));
+              () ->
+                  conditions.metBy(
+                      exchange.request,
+                      MatchConditions.operation(exchange, path),
+                      exchange.client().contentType(),
+                      exchange.client().target()));
       return rule == null ? null : rule.select(exchange, path);
     }
 

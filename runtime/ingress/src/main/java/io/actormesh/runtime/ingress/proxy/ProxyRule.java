@@ -12,11 +12,12 @@ import io.actormesh.runtime.ingress.request.Cors;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressRoute;
 import io.actormesh.runtime.ingress.request.RequestExchange;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ final class ProxyRule {
   /** The route's CORS settings, or null if the ingress's settings apply. */
   final @Nullable Cors cors;
 
-  private final List<CidrRange> clients;
+  private final Predicate<InetAddress> clients;
   private final List<BiFunction<RequestExchange, String, IngressRoute>> backends =
       new ArrayList<>();
   private final long totalWeight;
@@ -40,8 +41,7 @@ final class ProxyRule {
       IngressContext context) {
     this.settings = settings;
     this.cors = settings.cors().map(Cors::new).orElse(null);
-    this.clients =
-        settings.clients().stream().map(CidrRange::parse).flatMap(Optional::stream).toList();
+    this.clients = CidrRange.anyOf(settings.clients());
     this.totalWeight = settings.backends().stream().mapToLong(RouteBackend::weight).sum();
     this.random = context.wiring().random();
     for (RouteBackend backend : settings.backends()) {
@@ -55,8 +55,8 @@ final class ProxyRule {
     }
   }
 
-  boolean accepts(RequestExchange exchange, String path) {
-    return MatchConditions.test(settings.match(), exchange, path, cors != null && cors.isEnabled());
+  boolean answersPreflight() {
+    return cors != null && cors.isEnabled();
   }
 
   /** Returns the route of a request that this rule accepts. */
@@ -77,11 +77,7 @@ final class ProxyRule {
    * @throws InvalidRequestException if the client's address or the declared body is not allowed
    */
   void admit(AttachedRequest request) {
-    if (!clients.isEmpty()
-        && request
-            .clientAddress()
-            .filter(address -> clients.stream().anyMatch(range -> range.contains(address)))
-            .isEmpty()) {
+    if (!settings.clients().isEmpty() && request.clientAddress().filter(clients).isEmpty()) {
       throw new InvalidRequestException(
           ProblemDetails.of(
                   FailureCode.FORBIDDEN, "The client's address is not allowed to use this route.")
@@ -89,9 +85,7 @@ final class ProxyRule {
                   "Send the request from an allowed address, or change the addresses that the proxy route allows."));
     }
     // The ingress has already responded to a preflight request from an allowed origin.
-    if (cors != null
-        && cors.isEnabled()
-        && MatchConditions.announcedMethod(request.exchange) != null) {
+    if (answersPreflight() && MatchConditions.announcedMethod(request.exchange.request) != null) {
       throw new InvalidRequestException(
           ProblemDetails.of(FailureCode.FORBIDDEN, "The origin is not allowed to use this route.")
               .withFix(

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.proxy;
 
 import io.actormesh.runtime.config.RequestMatch;
-import java.util.ArrayList;
+import io.actormesh.runtime.ingress.proxy.MatchConditions.Condition;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -9,14 +9,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the route of a request with the precedence of the Kubernetes Gateway API: by host, by path,
- * and then by method, headers and query. The time depends on the depth of the request's host and
- * path, and not on the number of routes. Immutable.
+ * and then by method, headers and query. The time depends on the size of the request, and not on
+ * the number of routes. Immutable.
  *
  * @param <T> the type of the routes
  */
@@ -32,12 +33,26 @@ final class RouteIndex<T> {
   private final Map<String, PathIndex> byHost = new HashMap<>();
   private final int longestHost;
 
+  /** The routes by descending precedence. */
+  private final List<T> ranked;
+
   /** Indexes routes. Among routes of equal precedence, the first one wins. */
-  RouteIndex(List<T> routes, Function<T, String> host, Function<T, RequestMatch> match) {
-    for (T route : routes.stream().sorted(Comparator.comparing(match, PRECEDENCE)).toList()) {
-      byHost
-          .computeIfAbsent(host.apply(route), absent -> new PathIndex())
-          .add(match.apply(route), route);
+  RouteIndex(
+      List<T> routes,
+      Function<T, String> host,
+      Function<T, RequestMatch> match,
+      Predicate<T> answersPreflight) {
+    ranked = routes.stream().sorted(Comparator.comparing(match, PRECEDENCE)).toList();
+    for (int rank = 0; rank < ranked.size(); rank++) {
+      T route = ranked.get(rank);
+      Node root =
+          byHost
+              .computeIfAbsent(host.apply(route), absent -> new PathIndex())
+              .root(match.apply(route));
+      for (List<Condition> all :
+          MatchConditions.alternatives(match.apply(route), answersPreflight.test(route))) {
+        root.add(all, rank);
+      }
     }
     longestHost = byHost.keySet().stream().mapToInt(String::length).max().orElse(0);
   }
@@ -50,9 +65,10 @@ final class RouteIndex<T> {
   /**
    * Returns the best route, or null.
    *
-   * @param conditions tests the method, the headers and the query of a route
+   * @param conditions returns the conditions that the request meets; called only for a host and
+   *     path that has a route with conditions
    */
-  @Nullable T find(String host, String path, boolean grpc, Predicate<T> conditions) {
+  @Nullable T find(String host, String path, boolean grpc, Supplier<List<Condition>> conditions) {
     T found = null;
     String name = host.toLowerCase(Locale.ROOT);
     name = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
@@ -66,7 +82,8 @@ final class RouteIndex<T> {
     return found == null ? ofHost("", path, grpc, conditions) : found;
   }
 
-  private @Nullable T ofHost(String host, String path, boolean grpc, Predicate<T> conditions) {
+  private @Nullable T ofHost(
+      String host, String path, boolean grpc, Supplier<List<Condition>> conditions) {
     PathIndex paths = byHost.get(host);
     if (paths == null) {
       return null;
@@ -76,23 +93,23 @@ final class RouteIndex<T> {
 
   /** The routes of one host. */
   private final class PathIndex {
-    private final Map<String, List<T>> exact = new HashMap<>();
-    private final Map<String, List<T>> prefixes = new HashMap<>();
-    private final Map<String, List<T>> services = new HashMap<>();
+    private final Map<String, Node> exact = new HashMap<>();
+    private final Map<String, Node> prefixes = new HashMap<>();
+    private final Map<String, Node> services = new HashMap<>();
     private int longestPrefix;
 
-    void add(RequestMatch match, T route) {
-      Map<String, List<T>> routes =
+    Node root(RequestMatch match) {
+      Map<String, Node> routes =
           switch (match.kind()) {
             case EXACT -> exact;
             case PREFIX -> prefixes;
             case GRPC -> services;
           };
-      routes.computeIfAbsent(match.path(), absent -> new ArrayList<>()).add(route);
       longestPrefix = Math.max(longestPrefix, match.path().length());
+      return routes.computeIfAbsent(match.path(), absent -> new Node());
     }
 
-    @Nullable T find(String path, Predicate<T> conditions) {
+    @Nullable T find(String path, Supplier<List<Condition>> conditions) {
       if (!path.startsWith("/")) {
         return null;
       }
@@ -105,7 +122,7 @@ final class RouteIndex<T> {
       return found;
     }
 
-    @Nullable T findGrpc(String path, Predicate<T> conditions) {
+    @Nullable T findGrpc(String path, Supplier<List<Condition>> conditions) {
       Matcher parts = GRPC_PATH.matcher(path);
       if (services.isEmpty() || !parts.matches()) {
         return null;
@@ -120,13 +137,41 @@ final class RouteIndex<T> {
       return found == null ? first(services.get("/*"), conditions) : found;
     }
 
-    private @Nullable T first(@Nullable List<T> candidates, Predicate<T> conditions) {
-      for (T route : candidates == null ? List.<T>of() : candidates) {
-        if (conditions.test(route)) {
-          return route;
+    private @Nullable T first(@Nullable Node root, Supplier<List<Condition>> conditions) {
+      if (root == null) {
+        return null;
+      }
+      int rank = root.children.isEmpty() ? root.rank : root.bestRank(conditions.get());
+      return rank < ranked.size() ? ranked.get(rank) : null;
+    }
+  }
+
+  /**
+   * A node of a trie of conditions. A search follows only the conditions that the request meets.
+   */
+  private static final class Node {
+    final Map<Condition, Node> children = new HashMap<>();
+
+    /** The rank of the best route whose conditions end at this node. */
+    int rank = Integer.MAX_VALUE;
+
+    void add(List<Condition> conditions, int routeRank) {
+      Node node = this;
+      for (Condition condition : conditions) {
+        node = node.children.computeIfAbsent(condition, absent -> new Node());
+      }
+      node.rank = Math.min(node.rank, routeRank);
+    }
+
+    int bestRank(List<Condition> met) {
+      int best = rank;
+      for (Condition condition : met) {
+        Node child = children.get(condition);
+        if (child != null) {
+          best = Math.min(best, child.bestRank(met));
         }
       }
-      return null;
+      return best;
     }
   }
 }

@@ -3,8 +3,12 @@ package io.actormesh.runtime.ingress.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.config.CidrRange;
+import io.actormesh.test.Allocations;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
@@ -68,5 +72,55 @@ class ClientAddressesTest {
     assertThat(CidrRange.parseAddress("::192.0.2.1")).contains(ip("::c000:201"));
     assertThat(List.of("fe80::1%1", "host:80", "10.0.0.1:80", ":", "[::1]"))
         .allMatch(text -> CidrRange.parseAddress(text).isEmpty());
+  }
+
+  private static String address(SplittableRandom random) {
+    int high = random.nextInt(4) * 64;
+    int low = random.nextInt(16);
+    return random.nextBoolean() ? high + ".0.0." + low : high + "::" + low;
+  }
+
+  @Test
+  void trustsTheAddressesOfALinearSearch() {
+    var random = new SplittableRandom(1);
+    for (int round = 0; round < 200; round++) {
+      List<String> ranges =
+          Stream.generate(() -> address(random))
+              .limit(round % 20)
+              .map(
+                  text ->
+                      text
+                          + "/"
+                          + (random.nextInt(8) == 0
+                              ? random.nextInt(10)
+                              : (text.contains(":") ? 128 : 32) - random.nextInt(5)))
+              .toList();
+      List<CidrRange> parsed =
+          ranges.stream().map(text -> CidrRange.parse(text).orElseThrow()).toList();
+      var addresses = new ClientAddresses(ranges);
+      for (int i = 0; i < 50; i++) {
+        InetAddress address = ip(address(random));
+        assertThat(addresses.isTrusted(address))
+            .as("%s in %s", address, ranges)
+            .isEqualTo(parsed.stream().anyMatch(range -> range.contains(address)));
+      }
+    }
+  }
+
+  private static long bytesWith(int count) {
+    var addresses =
+        new ClientAddresses(
+            IntStream.range(0, count).mapToObj(i -> "fd00:" + i + "::/32").toList());
+    InetAddress client = ip("fe00::1");
+    return Allocations.bytesOf(
+        () -> {
+          var unused = addresses.isTrusted(client);
+        });
+  }
+
+  @Test
+  void unusedRangesAllocateNothing() {
+    long one = bytesWith(1);
+    assertThat(bytesWith(1000)).isLessThan(one + 200);
   }
 }
