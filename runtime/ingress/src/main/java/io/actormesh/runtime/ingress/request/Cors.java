@@ -4,10 +4,14 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.auth.GlobIndex;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -28,12 +32,21 @@ public final class Cors {
 
   private final IngressSecurity.Cors settings;
   private final boolean allowsAnyOrigin;
+  private final Set<String> exactOrigins = new HashSet<>();
+  private final GlobIndex<String> wildcardOrigins = new GlobIndex<>();
   private final List<HttpHeader> preflightHeaders;
   private final List<HttpHeader> responseHeaders;
 
   public Cors(IngressSecurity.Cors settings) {
     this.settings = settings;
     this.allowsAnyOrigin = settings.origins().contains(ANY);
+    for (String origin : settings.origins()) {
+      if (origin.contains(ANY)) {
+        wildcardOrigins.add(origin, origin);
+      } else {
+        exactOrigins.add(origin);
+      }
+    }
     this.preflightHeaders =
         List.of(
             listHeader("Access-Control-Allow-Methods", settings.methods()),
@@ -177,27 +190,26 @@ public final class Cors {
       return true;
     }
     String lower = origin.toLowerCase(Locale.ROOT);
-    for (String allowed : settings.origins()) {
-      if (matches(allowed, lower)) {
+    if (exactOrigins.contains(lower)) {
+      return true;
+    }
+    List<String> candidates = new ArrayList<>();
+    wildcardOrigins.find(lower, candidates);
+    for (String allowed : candidates) {
+      if (matchesWildcard(allowed, lower)) {
         return true;
       }
     }
     return false;
   }
 
-  private static boolean matches(String allowed, String origin) {
-    int star = allowed.indexOf(ANY);
-    if (star < 0) {
-      return allowed.equals(origin);
-    }
-    String scheme = allowed.substring(0, star);
-    String suffix = allowed.substring(star + 1);
-    int from = scheme.length();
-    int to = origin.length() - suffix.length();
-    return to > from
-        && origin.startsWith(scheme)
-        && origin.endsWith(suffix)
-        && isHostLabels(origin, from, to);
+  /**
+   * Returns whether the wildcard stands for host labels, given that the rest of the origin matches.
+   */
+  private static boolean matchesWildcard(String allowed, String origin) {
+    int from = allowed.indexOf(ANY);
+    int to = origin.length() - (allowed.length() - from - 1);
+    return to > from && isHostLabels(origin, from, to);
   }
 
   /**
