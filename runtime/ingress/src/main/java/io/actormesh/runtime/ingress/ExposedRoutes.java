@@ -1,7 +1,6 @@
 package io.actormesh.runtime.ingress;
 
 import io.actormesh.runtime.contract.ContractFindings;
-import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpMethod;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
@@ -37,6 +37,9 @@ public final class ExposedRoutes {
    * The {@code Allow} header value for the server as a whole, which lists all supported methods.
    */
   public static final String ALL_METHODS = "GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS";
+
+  /** The maximum number of routes or operations that a 404 response lists. */
+  private static final int MAX_LISTED = 30;
 
   private static final String DEFAULT_ROUTES_HINT =
       "A service that declares routes has the default route of an operation only if it calls withDefaultRoutes().";
@@ -222,18 +225,14 @@ public final class ExposedRoutes {
     if (service == null) {
       return ProblemDetails.of(FailureCode.NOT_FOUND, noRoute);
     }
-    List<String> operations =
-        service.contract().operations().stream()
-            .filter(service::hasDefaultRoute)
-            .map(Operation::name)
-            .toList();
+    List<String> operations = service.defaultOperations();
     String hint = service.declaresRoutes() ? " " + DEFAULT_ROUTES_HINT : "";
     if (operations.isEmpty()) {
       return ProblemDetails.of(
           FailureCode.NOT_FOUND,
           noRoute
               + " Available routes: "
-              + String.join(", ", service.describe())
+              + abbreviate(service.routes(), Route::label)
               + "."
               + (segments.size() == 2 && method == HttpMethods.POST ? hint : ""));
     }
@@ -241,9 +240,7 @@ public final class ExposedRoutes {
       return ProblemDetails.of(
           FailureCode.NOT_FOUND,
           "The path specifies a service but no operation. Available operations: "
-              + operations.stream()
-                  .map(operation -> "POST /" + segments.get(0) + "/" + operation)
-                  .collect(Collectors.joining(", "))
+              + abbreviate(operations, operation -> "POST /" + segments.get(0) + "/" + operation)
               + ".");
     }
     if (segments.size() != 2) {
@@ -252,9 +249,16 @@ public final class ExposedRoutes {
     return ProblemDetails.of(
             FailureCode.UNKNOWN_OPERATION,
             "Unknown operation. Available operations: "
-                + String.join(", ", operations)
+                + abbreviate(operations, Function.identity())
                 + "."
                 + hint)
         .target(service.contract().name(), segments.get(1));
+  }
+
+  private static <T> String abbreviate(List<T> items, Function<T, String> name) {
+    String listed = items.stream().limit(MAX_LISTED).map(name).collect(Collectors.joining(", "));
+    return items.size() <= MAX_LISTED
+        ? listed
+        : listed + " and " + (items.size() - MAX_LISTED) + " more";
   }
 }

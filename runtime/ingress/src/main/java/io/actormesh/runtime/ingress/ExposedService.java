@@ -43,6 +43,7 @@ public final class ExposedService<C> {
   private final Map<Operation<C>, SseComponents> events;
   private final Map<Operation<C>, InputLimits> limits;
   private final ImplicitEntrances<C> implicit;
+  private final List<String> defaultOperations;
 
   private ExposedService(
       ServiceContract<C> contract,
@@ -55,6 +56,11 @@ public final class ExposedService<C> {
     this.routes = routes;
     this.events = events;
     this.limits = limits;
+    this.defaultOperations =
+        contract.operations().stream()
+            .filter(implicit.defaultRoutes()::contains)
+            .map(Operation::name)
+            .toList();
   }
 
   /** Exposes a service with only the default routes. */
@@ -138,9 +144,9 @@ public final class ExposedService<C> {
     return passEntityKey(routes);
   }
 
-  /** Returns whether the operation has the route {@code POST /{service}/{operation}}. */
-  public boolean hasDefaultRoute(Operation<?> operation) {
-    return implicit.defaultRoutes().contains(operation);
+  /** Returns the names of the operations that have a default route. */
+  List<String> defaultOperations() {
+    return defaultOperations;
   }
 
   /** Returns whether any route is not a default route. */

@@ -8,7 +8,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A node of the routing tree, which represents one path segment. It is modified only while the
@@ -18,12 +19,11 @@ final class RouteNode {
 
   private final Map<String, RouteNode> literals = new HashMap<>();
 
-  /** The nodes of parameters by their suffix, with the longest suffix first. */
-  private final Map<String, RouteNode> parameters =
-      new TreeMap<>(
-          Comparator.comparingInt(String::length)
-              .reversed()
-              .thenComparing(Comparator.naturalOrder()));
+  /** The nodes of parameters by their suffix. */
+  private final Map<String, RouteNode> parameters = new HashMap<>();
+
+  /** The lengths of the suffixes, with the longest first. */
+  private final Set<Integer> suffixLengths = new TreeSet<>(Comparator.reverseOrder());
 
   private final List<Route<?>> routes = new ArrayList<>();
 
@@ -39,6 +39,7 @@ final class RouteNode {
     if (!segment.parameter()) {
       return literals.computeIfAbsent(segment.text(), text -> new RouteNode());
     }
+    suffixLengths.add(segment.suffix().length());
     return parameters.computeIfAbsent(segment.suffix(), suffix -> new RouteNode());
   }
 
@@ -57,18 +58,19 @@ final class RouteNode {
     if (literal != null) {
       literal.match(segments, position + 1, values, matches);
     }
-    parameters.forEach(
-        (suffix, parameter) -> {
-          String value =
-              segment.endsWith(suffix)
-                  ? segment.substring(0, segment.length() - suffix.length())
-                  : "";
-          // Without its suffix, a segment such as "...png" would pass a parent directory.
-          if (!value.isEmpty() && !value.equals(".") && !value.equals("..")) {
-            values.add(value);
-            parameter.match(segments, position + 1, values, matches);
-            values.remove(values.size() - 1);
-          }
-        });
+    for (int length : suffixLengths) {
+      int end = segment.length() - length;
+      RouteNode parameter = end > 0 ? parameters.get(segment.substring(end)) : null;
+      if (parameter == null) {
+        continue;
+      }
+      String value = segment.substring(0, end);
+      // Without its suffix, a segment such as "...png" would pass a parent directory.
+      if (!value.equals(".") && !value.equals("..")) {
+        values.add(value);
+        parameter.match(segments, position + 1, values, matches);
+        values.remove(values.size() - 1);
+      }
+    }
   }
 }

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.route.RouteMatch;
+import io.actormesh.test.Allocations;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpMethod;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.junit.jupiter.api.Test;
@@ -72,5 +75,42 @@ class ExposedRoutesTest {
 
   private static HttpMethod method(String name) {
     return HttpMethods.lookup(name).orElseThrow();
+  }
+
+  private static ExposedRoutes withSuffixes(int count) {
+    return new ExposedRoutes(
+        List.of(
+            ExposedService.of(
+                Shop.CONTRACT,
+                http -> {
+                  http.get("/o/{id}", Shop.GetOrder.class)
+                      .get("/o/{id}.x.v1000", Shop.GetOrder.class);
+                  IntStream.range(1000, 1000 + count)
+                      .forEach(i -> http.get("/o/{id}.v" + i, Shop.GetOrder.class));
+                })));
+  }
+
+  @Test
+  void longestSuffixWins() {
+    ExposedRoutes routes = withSuffixes(2);
+    assertThat(
+            Stream.of("7.x.v1000", "7.x.v1001", "7.v1002", ".v1000", "...v1000")
+                .map(segment -> routes.find(HttpMethods.GET, "/o/" + segment).values().get(0)))
+        .containsExactly("7", "7.x", "7.v1002", ".v1000", "...v1000");
+  }
+
+  private static long bytesOfNotFound(ExposedRoutes routes) {
+    return Allocations.bytesOf(
+        () -> {
+          var unused = routes.notFound(HttpMethods.GET, "/shop/x");
+        });
+  }
+
+  @Test
+  void notFoundListsAtMostThirtyRoutes() {
+    ExposedRoutes many = withSuffixes(200);
+    assertThat(many.notFound(HttpMethods.GET, "/shop/x").detail()).endsWith(".v1027 and 172 more.");
+    long few = bytesOfNotFound(withSuffixes(30));
+    assertThat(bytesOfNotFound(many)).isLessThan(few + 200);
   }
 }
