@@ -67,7 +67,7 @@ final class DeliveryScheduler {
     this.scans = new PartitionScans(source.partitions(), parked::hasOutage);
     this.keys =
         new KeyTable(limits, this.serves, partition -> scans.scanAt(partition, millis.getAsLong()));
-    this.lanes = new LaneClaims(settings, limits, this.serves, millis, backoff, outbox::add);
+    this.lanes = new LaneClaims(settings, limits, keys, this.serves, millis, backoff, outbox::add);
     this.backlog =
         new Backlog(settings, source, limits, keys, scans, backoff, parked, lanes::review);
     this.deliveries = new Deliveries(settings, limits, keys, backoff, tenures);
@@ -122,7 +122,8 @@ final class DeliveryScheduler {
         return;
       }
       state = keys.add(first.key(), partition);
-      state.expect(first.sequenceNumber(), contiguous && scans.isClean(partition));
+      boolean held = lanes.hold(state);
+      state.expect(first.sequenceNumber(), !held && contiguous && scans.isClean(partition));
     }
     if (!state.onCommitted(events, tenures.current(state.partition))) {
       overflows += events.size();
@@ -170,6 +171,7 @@ final class DeliveryScheduler {
       keys.advanceAll();
     }
     serial.onTick();
+    lanes.onTick();
     deliveries.releaseSlowSlots(now);
     List<Task.Deliver> expired = deliveries.expired(now);
     lanes.attempts.addExpired(now, expired);

@@ -42,11 +42,13 @@ final class LaneClaims {
 
   private final ConsumerSettings settings;
   private final DeliveryLimits limits;
+  private final KeyTable table;
   private final Predicate<String> serves;
   private final LongSupplier millis;
   private final RetryBackoff backoff;
   private final Consumer<Task> outbox;
   private final Set<String> unreviewed = new LinkedHashSet<>();
+  private final Set<String> held = new LinkedHashSet<>();
   private int reviews;
   private int kind;
   private boolean busy;
@@ -62,12 +64,14 @@ final class LaneClaims {
   LaneClaims(
       ConsumerSettings settings,
       DeliveryLimits limits,
+      KeyTable keys,
       Predicate<String> serves,
       LongSupplier millis,
       RetryBackoff backoff,
       Consumer<Task> outbox) {
     this.settings = settings;
     this.limits = limits;
+    this.table = keys;
     this.serves = serves;
     this.millis = millis;
     this.backoff = backoff;
@@ -82,6 +86,43 @@ final class LaneClaims {
     if (unreviewed.size() < limits.keys()) {
       unreviewed.add(key);
     }
+  }
+
+  /**
+   * Lets a key wait in memory until the outcome of its attempt on this node is stored. An earlier
+   * lookup would find the key in its lane, and discard the events that have been committed since.
+   *
+   * @return false if the key has no such attempt
+   */
+  boolean hold(KeyState state) {
+    ClaimedAttempt attempt = attempts.find(state.key);
+    if (attempt == null || attempt.seat == null) {
+      return false;
+    }
+    state.busy = true;
+    held.add(state.key);
+    return true;
+  }
+
+  /** Ends the holds for attempts that are still running, so that slow lanes occupy no memory. */
+  void onTick() {
+    for (String key : List.copyOf(held)) {
+      ClaimedAttempt attempt = attempts.find(key);
+      if (attempt == null || attempt.outcome == null) {
+        var unusedServed = resume(key);
+      }
+    }
+  }
+
+  /** Ends a {@link #hold}, and returns whether this node continues the key without a nudge. */
+  private boolean resume(String key) {
+    if (!held.remove(key)) {
+      return false;
+    }
+    KeyState state = table.get(key);
+    var unusedValid = state.endTask();
+    table.advance(state);
+    return serves.test(key);
   }
 
   /** Starts the attempts and the next statement. */
@@ -205,7 +246,7 @@ final class LaneClaims {
       }
       // A nudge after a failed review would cause the next one.
       boolean mayContinue = outcome instanceof Handled || (settings.supersedable() && !review);
-      if (mayContinue && continuing.contains(attempt.key())) {
+      if (!resume(attempt.key()) && mayContinue && continuing.contains(attempt.key())) {
         keys.add(attempt.key());
       }
     }

@@ -12,6 +12,7 @@ import io.actormesh.runtime.events.delivery.SimulatedMesh.Start;
 import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.throttle.Rate;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -284,6 +285,33 @@ class LaneSchedulingTest {
     assertThat(mesh.starts("api"))
         .extracting(start -> start.task().tenure())
         .containsExactly(RetryState.LANE_TENURE, RetryState.NO_TENURE, RetryState.LANE_TENURE);
+  }
+
+  @Test
+  void eventThatIsCommittedDuringAnAttemptIsNotReadAgain() {
+    Arrays.fill(mesh.owners, 0);
+    mesh.duration = task -> 10;
+    mesh.runFor(500);
+    mesh.commit("api:1");
+    mesh.runUntil(() -> mesh.starts("api").size() == 1, 20);
+    mesh.commit("api:1");
+    runUntilNothingIsPending(100);
+
+    assertThat(mesh.handled("api:1")).isEqualTo(2);
+    assertThat(mesh.reads).isZero();
+  }
+
+  @Test
+  void eventBehindASlowAttemptLeavesMemory() {
+    Arrays.fill(mesh.owners, 0);
+    mesh.duration = task -> 1000;
+    mesh.commit("api:1");
+    mesh.runFor(100);
+    mesh.commit("api:1");
+    mesh.runFor(100);
+
+    assertThat(mesh.nodes[0].scheduler.keysInMemory()).isZero();
+    runUntilNothingIsPending(2000);
   }
 
   @Test

@@ -56,6 +56,7 @@ final class SimulatedMesh {
   Predicate<String> canceled = key -> false;
   double lostNudges;
   double databaseFailures;
+  int reads;
 
   private final VirtualTime time = VirtualTime.startingAt(0);
   private final InstantSource clock = () -> Instant.ofEpochMilli(now());
@@ -217,6 +218,7 @@ final class SimulatedMesh {
       } else if (task instanceof Task.Send send) {
         nudge(send.lanes(), send.keys());
       } else if (task instanceof Task.Read read) {
+        reads++;
         query(
             () -> {
               var page = database.pending.events(read.key(), read.after(), read.limit());
