@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -31,48 +32,81 @@ final class CanonicalDigest {
       Set.of(
           JsonToken.VALUE_NULL, false, 0L, 0f, 0d, new Elements(List.of()), new Fields(Map.of()));
 
+  private static final HexFormat HEX = HexFormat.of();
+
+  private final MessageDigest digest = Sha256.newDigest();
+
+  /** The hexadecimal form of one part, in which it enters the hash of its parent. */
+  private final byte[] text = new byte[4 * digest.getDigestLength()];
+
   private CanonicalDigest() {}
 
   static String of(Shape shape, byte[] stored) throws IOException {
-    return hash(shape, CborTree.read(stored));
+    return HEX.formatHex(new CanonicalDigest().hash(shape, CborTree.read(stored)));
   }
 
   /** Hashes a node of a {@link CborTree}, whose shape is null within a scalar. */
-  private static String hash(@Nullable Shape shape, Object node) {
+  private byte[] hash(@Nullable Shape shape, Object node) {
     if (node instanceof Tagged tagged) {
       return hash(shape, tagged.value());
     }
     if (shape instanceof Shape.Maybe maybe) {
       return hash(maybe.value(), node);
     }
-    List<String> parts = new ArrayList<>();
     if (node instanceof Elements elements) {
+      List<byte[]> parts = new ArrayList<>(elements.all().size());
       Shape element = shape instanceof Shape.Items items ? items.element() : null;
       elements.all().forEach(each -> parts.add(hash(element, each)));
       if (shape != null && Set.class.isAssignableFrom(shape.rawType())) {
-        parts.sort(null);
+        parts.sort(Arrays::compareUnsigned);
       }
-      return hash('[', utf8(String.join("", parts)));
+      return combine('[', parts);
     }
     if (node instanceof Fields fields) {
+      List<byte[]> parts = new ArrayList<>(fields.byName().size());
       fields
           .byName()
           .forEach(
               (name, value) -> {
                 if (!(shape instanceof CompositeShape) || hasContent(name, value)) {
-                  parts.add(hash('k', utf8(name)) + hash(shapeOf(shape, name), value));
+                  byte[] key = hash('k', name);
+                  parts.add(
+                      ByteBuffer.allocate(2 * key.length)
+                          .put(key)
+                          .put(hash(shapeOf(shape, name), value))
+                          .array());
                 }
               });
-      parts.sort(null);
-      return hash('{', utf8(String.join("", parts)));
+      parts.sort(Arrays::compareUnsigned);
+      return combine('{', parts);
     }
     if (node instanceof Double || node instanceof Float) {
       // The decimal text of a floating-point number depends on the version of the JDK.
-      return hash('f', utf8(Double.toHexString(((Number) node).doubleValue())));
+      return hash('f', Double.toHexString(((Number) node).doubleValue()));
     }
-    return node instanceof ByteBuffer bytes
-        ? hash('b', bytes.duplicate())
-        : hash(node instanceof String ? 's' : 'v', utf8(node.toString()));
+    if (node instanceof ByteBuffer bytes) {
+      digest.update((byte) 'b');
+      digest.update(bytes.duplicate());
+      return digest.digest();
+    }
+    return hash(node instanceof String ? 's' : 'v', node.toString());
+  }
+
+  private byte[] hash(char kind, String content) {
+    digest.update((byte) kind);
+    return digest.digest(content.getBytes(UTF_8));
+  }
+
+  private byte[] combine(char kind, List<byte[]> parts) {
+    digest.update((byte) kind);
+    for (byte[] part : parts) {
+      for (int i = 0; i < part.length; i++) {
+        text[2 * i] = (byte) HEX.toHighHexDigit(part[i]);
+        text[2 * i + 1] = (byte) HEX.toLowHexDigit(part[i]);
+      }
+      digest.update(text, 0, 2 * part.length);
+    }
+    return digest.digest();
   }
 
   private static boolean hasContent(String name, Object value) {
@@ -83,11 +117,11 @@ final class CanonicalDigest {
 
   private static @Nullable Shape shapeOf(@Nullable Shape parent, String name) {
     if (parent instanceof CompositeShape composite) {
-      return composite.components().stream()
-          .filter(component -> component.name().equals(name))
-          .map(CompositeShape.Component::shape)
-          .findFirst()
-          .orElse(null);
+      for (CompositeShape.Component component : composite.components()) {
+        if (component.name().equals(name)) {
+          return component.shape();
+        }
+      }
     }
     if (parent instanceof UnionShape union) {
       return union.members().stream()
@@ -97,16 +131,5 @@ final class CanonicalDigest {
           .orElse(null);
     }
     return parent instanceof Shape.Entries entries ? entries.value() : null;
-  }
-
-  private static ByteBuffer utf8(String text) {
-    return ByteBuffer.wrap(text.getBytes(UTF_8));
-  }
-
-  private static String hash(char kind, ByteBuffer content) {
-    MessageDigest digest = Sha256.newDigest();
-    digest.update((byte) kind);
-    digest.update(content);
-    return HexFormat.of().formatHex(digest.digest());
   }
 }

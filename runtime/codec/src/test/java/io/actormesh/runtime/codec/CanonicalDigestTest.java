@@ -71,5 +71,7 @@ class CanonicalDigestTest {
 
     assertThat(digest(value))
         .isEqualTo("668f0127cec1216707b54ecd4b567b67b71d8726d3f89cd42850b5156828d5d3");
+    assertThat(digest(withUnordered("a", "b", "ä", "d")))
+        .isEqualTo("3ef67a1041c867f805a67cfdc5857a9b883b5802dc25900db2bf11680f2a32dc");
   }
 }
