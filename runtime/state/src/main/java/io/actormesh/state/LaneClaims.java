@@ -186,7 +186,8 @@ final class LaneClaims {
     Grant grant(List<Claim> claims, Duration duration) {
       // An early request keeps the reservations ahead of the attempts.
       long earliest = permits.next() - LaneStore.RESERVATION.toMillis() / 2;
-      if (claims.size() >= slots()) {
+      boolean full = claims.size() >= slots();
+      if (full) {
         long delay =
             claims.isEmpty() && state.running() == 0 ? FULL_DELAY_MILLIS : duration.toMillis();
         earliest = Math.max(earliest, Math.min(state.expiry(), now + delay));
@@ -196,7 +197,8 @@ final class LaneClaims {
         ready = Math.min(ready, now);
         earliest = Math.max(earliest, now + LOCKED_DELAY_MILLIS);
       }
-      return new Grant(request.lane(), claims, next(ready, earliest), next(heads[RETRY], earliest));
+      return new Grant(
+          request.lane(), claims, next(ready, earliest), next(heads[RETRY], earliest), full);
     }
 
     Optional<Instant> next(long head, long earliest) {

@@ -79,7 +79,7 @@ abstract class LaneStoreContract extends ConsumerStoreContract {
     assertThat(keys(busy)).hasSize(2).startsWith("c");
     assertThat(grants.get(0).nextReady().orElseThrow()).isAfter(clock.instant());
     assertThat(grants.get(1))
-        .isEqualTo(new Grant("idle", List.of(), Optional.empty(), Optional.empty()));
+        .isEqualTo(new Grant("idle", List.of(), Optional.empty(), Optional.empty(), false));
     assertThat(keys(grants.get(2).claims())).containsExactly("q");
     assertThat(busy).noneMatch(Claim::hiddenAttempt);
     assertThat(claim("busy")).isEmpty();
@@ -151,7 +151,7 @@ abstract class LaneStoreContract extends ConsumerStoreContract {
 
     assertThat(lanes.setLimits(consumer, "a", Optional.empty(), Optional::isEmpty)).isFalse();
     assertThat(request(all("b")))
-        .isEqualTo(new Grant("b", List.of(), Optional.empty(), Optional.empty()));
+        .isEqualTo(new Grant("b", List.of(), Optional.empty(), Optional.empty(), false));
     assertThat(readyLanes(consumer)).containsExactlyInAnyOrder("d", "ä");
     assertThat(lanes.list(consumer, "", 3))
         .extracting(Snapshot::lane)

@@ -50,9 +50,14 @@ public interface LaneStore {
    * @param nextReady the time of the next possible claim outside the retry queue. If no event waits
    *     there, it is the first expiry of a claim that existed before the request, if any
    * @param nextRetry the time of the next possible claim from the retry queue
+   * @param full whether the lane has no free slot after these claims
    */
   record Grant(
-      String lane, List<Claim> claims, Optional<Instant> nextReady, Optional<Instant> nextRetry) {}
+      String lane,
+      List<Claim> claims,
+      Optional<Instant> nextReady,
+      Optional<Instant> nextRetry,
+      boolean full) {}
 
   /**
    * The permission for one attempt to deliver the first pending event of a key.

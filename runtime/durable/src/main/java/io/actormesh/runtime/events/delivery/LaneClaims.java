@@ -176,6 +176,9 @@ final class LaneClaims {
       for (Claim claim : grant.claims()) {
         attempts.add(claim, turn, events.get(claim.pending().key()), requestedAt, now);
       }
+      if (grant.full()) {
+        turns.onFull(turn.lane(), now);
+      }
       turns.endTurn(
           turn.lane(), timeOf(grant.nextReady(), now), timeOf(grant.nextRetry(), now), now);
     }

@@ -36,6 +36,9 @@ final class LaneState {
   /** Whether the lane has been woken during that claim, whose result may then be outdated. */
   boolean woken;
 
+  /** The time until which only a freed slot gives this lane a turn, because it is full. */
+  long fullUntil = Long.MIN_VALUE;
+
   /** The position in the ring, or 0 if the lane is in none. */
   long position;
 

@@ -30,6 +30,9 @@ final class LaneTurns {
   /** The time for which a new lane may use the whole reserve. */
   private static final long FRESH_FOR = 500;
 
+  /** The minimum interval between the turns of a full lane, which notice a raised limit. */
+  private static final long FULL_FOR = 50;
+
   /** The maximum number of regular turns in one transaction. */
   private static final int MAX_TURNS = 64;
 
@@ -135,7 +138,8 @@ final class LaneTurns {
         continue;
       }
       skipped = 0;
-      int taken = take(rotation == 0 ? ring(pace).last() : ring(pace).first(), limit, false, turns);
+      int taken =
+          take(rotation == 0 ? ring(pace).last() : ring(pace).first(), limit, false, now, turns);
       room -= taken;
       roomUnlessQuick -= pace == Pace.QUICK ? 0 : taken;
     }
@@ -144,17 +148,22 @@ final class LaneTurns {
       if (taken >= slots.roomInReserve(now < newest.time, now)) {
         break;
       }
-      taken += take(newest, 1, true, turns);
+      taken += take(newest, 1, true, now, turns);
     }
     return turns;
   }
 
   /** Removes a lane from its ring, adds its turn, and returns the number of its claims. */
-  private int take(LaneState lane, int share, boolean inReserve, List<Turn> turns) {
+  private int take(LaneState lane, int share, boolean inReserve, long now, List<Turn> turns) {
     dequeue(lane);
     int limit = Math.min(share, lane.maxClaims);
     if (limit == 0 || !serves.test(lane.name)) {
       removeIfIdle(lane);
+      return 0;
+    }
+    if (now < lane.fullUntil) {
+      lane.time = lane.fullUntil;
+      sleeping.add(lane);
       return 0;
     }
     int retryLimit = lane.failures < FAILING ? limit : lane.probes ? 1 : 0;
@@ -162,6 +171,13 @@ final class LaneTurns {
     lane.claiming = true;
     lane.probes = false;
     return limit;
+  }
+
+  /** Records that a turn has left a lane without a free slot, so that new events can wait. */
+  void onFull(LaneState lane, long now) {
+    if (lane.running > 0) {
+      lane.fullUntil = now + FULL_FOR;
+    }
   }
 
   /**
@@ -232,7 +248,9 @@ final class LaneTurns {
     lane.running--;
     // A full lane sleeps until a claim expires. One that is due sooner only waits for its rate.
     boolean mayBeFull =
-        sleeping.contains(lane) && lane.time > now + LaneStore.RESERVATION.toMillis();
+        sleeping.contains(lane)
+            && (lane.time == lane.fullUntil || lane.time > now + LaneStore.RESERVATION.toMillis());
+    lane.fullUntil = Long.MIN_VALUE;
     if (waits || mayBeFull || lane.claiming) {
       enqueue(lane, false, now);
     }

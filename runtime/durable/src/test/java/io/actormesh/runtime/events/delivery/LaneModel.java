@@ -156,7 +156,7 @@ final class LaneModel implements LaneStore {
     LaneLimits limits = lane.limits.orElse(defaults);
     List<Claim> claims = new ArrayList<>();
     if (lane.paused) {
-      return new Grant(lane.name, claims, Optional.empty(), Optional.empty());
+      return new Grant(lane.name, claims, Optional.empty(), Optional.empty(), false);
     }
     while (isDue(lane.claimed, now)) {
       expire(lane.claimed.first());
@@ -182,7 +182,8 @@ final class LaneModel implements LaneStore {
         lane.name,
         claims,
         next(onlyClaims ? lane.claimed : lane.ready, earliest),
-        next(lane.retries, earliest));
+        next(lane.retries, earliest),
+        claims.size() >= free);
   }
 
   private Claim claim(Row row, long start, Duration duration) {

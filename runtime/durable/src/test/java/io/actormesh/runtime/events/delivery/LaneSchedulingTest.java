@@ -302,6 +302,20 @@ class LaneSchedulingTest {
   }
 
   @Test
+  void newEventsOfAFullLaneCauseFewClaims() {
+    mesh.duration = task -> 5000;
+    commit("api", 8);
+    mesh.runFor(100);
+    long before = mesh.database.requests;
+    for (int i = 0; i < 200; i++) {
+      commit("api", 1);
+      mesh.runFor(5);
+    }
+
+    assertThat(mesh.database.requests - before).isLessThanOrEqualTo(21);
+  }
+
+  @Test
   void eventBehindASlowAttemptLeavesMemory() {
     Arrays.fill(mesh.owners, 0);
     mesh.duration = task -> 1000;
