@@ -21,6 +21,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +37,13 @@ final class JwtVerifier {
 
   private static final Logger LOG = LoggerFactory.getLogger(JwtVerifier.class);
   private static final int MAX_LOGGED_LENGTH = 256;
+
+  /** The characters of a token. Nimbus would skip all others. */
+  private static final Pattern BASE64_PARTS = Pattern.compile("[\\w.=+/-]*");
+
+  /** The largest time in a claim. Nimbus converts it to milliseconds without checking the range. */
+  private static final double MAX_SECONDS = 1e15;
+
   private static final String DEFAULT_ROLES_CLAIM = "roles";
   private static final String AUDIENCE_ADVICE =
       ". If the token's audience names this API, add it to that setting. Otherwise, if the client may call this API, configure the issuer to add the expected audience to its"
@@ -112,6 +121,9 @@ final class JwtVerifier {
   }
 
   private AuthenticationResult checkUncached(String text, Executor executor) {
+    if (!BASE64_PARTS.matcher(text).matches()) {
+      return AuthenticationResult.rejected(CredentialRejection.MALFORMED);
+    }
     SignedJWT token;
     try {
       token = SignedJWT.parse(text);
@@ -205,6 +217,9 @@ final class JwtVerifier {
       return AuthenticationResult.rejected(CredentialRejection.SIGNATURE);
     }
     try {
+      if (hasOverflowingTime(token)) {
+        return AuthenticationResult.rejected(CredentialRejection.MALFORMED);
+      }
       CredentialRejection rejection = validateType(token.getHeader(), token.getJWTClaimsSet());
       AuthenticationResult result =
           rejection != null
@@ -217,6 +232,15 @@ final class JwtVerifier {
     } catch (ParseException | RuntimeException | StackOverflowError e) {
       return AuthenticationResult.rejected(CredentialRejection.MALFORMED);
     }
+  }
+
+  private static boolean hasOverflowingTime(SignedJWT token) {
+    Map<String, Object> claims = token.getPayload().toJSONObject();
+    return Stream.of("exp", "nbf")
+        .anyMatch(
+            name ->
+                claims.get(name) instanceof Number time
+                    && Math.abs(time.doubleValue()) > MAX_SECONDS);
   }
 
   private AuthenticationResult authenticate(JwtIssuer issuer, JWTClaimsSet claims) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
 import com.nimbusds.jose.crypto.ECDSASigner;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
@@ -27,6 +29,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the token cache by counting the verifications that are passed to the executor. */
 class TokenCacheTest {
@@ -125,6 +129,25 @@ class TokenCacheTest {
   @Test
   void callingThreadParsesNoToken() throws Exception {
     assertThat(List.of(token("ann"), "malformed")).noneMatch(this::isCached);
+  }
+
+  @Test
+  void tokenWithForeignCharactersIsRejected() throws Exception {
+    String token = token("ann");
+    assertThat(List.of(send(token + "!!$$"), send(token + "é"))).containsOnly("malformed");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9223372036854776, 5000", "1e300, 5000", "1000, -9223372036854776"})
+  void timeThatOverflowsIsRejected(String notBefore, String expiry) throws Exception {
+    String claims =
+        "{'iss':'i','aud':'a','sub':'ann','nbf':" + notBefore + ",'exp':" + expiry + "}";
+    JWSObject token =
+        new JWSObject(
+            new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("k").build(),
+            new Payload(claims.replace('\'', '"')));
+    token.sign(new ECDSASigner(key));
+    assertThat(send(token.serialize())).isEqualTo("malformed");
   }
 
   @Test
