@@ -526,6 +526,19 @@ class AdminServerTest {
   }
 
   @Test
+  void requestNeedsExactlyOneHost() throws Exception {
+    for (String hosts : List.of("", "Host: a\r\nHost: b\r\n")) {
+      try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+        socket.setSoTimeout(20_000);
+        String request = "GET /mesh/v1/nodes HTTP/1.1\r\nConnection: close\r\n" + hosts + "\r\n";
+        socket.getOutputStream().write(request.getBytes(UTF_8));
+        assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+            .startsWith("HTTP/1.1 400 ");
+      }
+    }
+  }
+
+  @Test
   void internalErrorReturnsProblemDetails() throws Exception {
     collected = CompletableFuture.failedFuture(new IllegalStateException("simulated failure"));
     assertProblem(get("/mesh/v1/graph"), 500, "MESH-INTERNAL", "log");
@@ -598,8 +611,10 @@ class AdminServerTest {
       String requests =
           """
           GET //mesh/v1/services HTTP/1.1
+          Host: n1
 
           POST /mesh/v1/nodes HTTP/1.1
+          Host: n1
           Transfer-Encoding: chunked
 
           2
@@ -607,8 +622,10 @@ class AdminServerTest {
           0
 
           HEAD /missing HTTP/1.1
+          Host: n1
 
           GET /health/live HTTP/1.1
+          Host: n1
 
           """
               .replace("\n", "\r\n");

@@ -82,6 +82,10 @@ public final class AdminExchanges {
     if (head.decoderResult().isFailure()) {
       return reject(400, "The request is malformed, or its line or headers are too long.");
     }
+    int hosts = head.headers().getAll(HttpHeaderNames.HOST).size();
+    if (hosts > 1 || (hosts == 0 && head.protocolVersion().equals(HttpVersion.HTTP_1_1))) {
+      return reject(400, "The request needs exactly one Host header.");
+    }
     var method = HttpMethods.lookup(isHead(head) ? "GET" : head.method().name());
     if (method.isEmpty()) {
       return reject(501, "Unsupported HTTP method.");
