@@ -1,6 +1,5 @@
 package io.actormesh.runtime.ingress;
 
-import io.actormesh.runtime.ingress.route.FileBody;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -8,10 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.ContentType;
-import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.ResponseEntity;
 
 /**
  * An authorized request to a plain handler.
@@ -63,16 +60,11 @@ public interface RouteRequest {
   Form form(long maxBytes) throws IOException;
 
   /**
-   * Returns a response with status 200 and the contents of a file. A range request reads the file
-   * from the start of the range, whereas {@code withEntity(type, file)} reads it from the first
-   * byte.
+   * Opens a file, and returns a response to this request with status 200 and its contents. Unlike
+   * {@code withEntity(type, file)}, it sends the opened version if the file is replaced, and does
+   * not read the bytes before a requested range. The file is closed when the response has ended.
    */
-  default HttpResponse file(ContentType type, Path file) {
-    ResponseEntity entity = HttpEntities.create(type, file);
-    return HttpResponse.create()
-        .withEntity(entity)
-        .addAttribute(FileBody.KEY, new FileBody(file, entity));
-  }
+  HttpResponse file(ContentType type, Path file) throws IOException;
 
   /**
    * Sends a request to another route of this ingress on behalf of the client. That route applies

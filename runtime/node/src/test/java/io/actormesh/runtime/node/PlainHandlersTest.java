@@ -1,6 +1,7 @@
 package io.actormesh.runtime.node;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.SPARSE;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -133,6 +134,15 @@ class PlainHandlersTest {
     node =
         builder
             .route("GET /who", (request, clients) -> text(who(clients)))
+            .route(
+                "GET /replaced",
+                (request, clients) -> {
+                  Path file = Files.writeString(folder.resolve("replaced"), "first");
+                  var response = request.file(ContentTypes.TEXT_PLAIN_UTF8, file);
+                  Files.move(
+                      Files.writeString(folder.resolve("next"), "the second"), file, ATOMIC_MOVE);
+                  return response;
+                })
             .route("GET /lookup", (request, clients) -> text(who(clients)))
             .route(
                 "GET /echo/{one}/{*rest}",
@@ -434,6 +444,12 @@ class PlainHandlersTest {
     assertThat(range.statusCode()).isEqualTo(206);
     assertThat(range.body()).isEqualTo("345");
     assertThat(send(post("/hello", "Ann")).body()).isEqualTo("Hello, Ann!");
+  }
+
+  @Test
+  void fileThatIsReplacedIsSentAsItWasOpened() throws Exception {
+    assertThat(send(as("ann", "/replaced")).body()).isEqualTo("first");
+    assertThat(send(as("ann", "/replaced").header("Range", "bytes=-2")).body()).isEqualTo("st");
   }
 
   @Test

@@ -8,8 +8,11 @@ import io.actormesh.runtime.ingress.form.FormReader;
 import io.actormesh.runtime.ingress.form.FormText;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.request.IngressContext;
+import io.actormesh.runtime.ingress.route.FileBody;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -123,6 +127,14 @@ final class HandlerRequest implements RouteRequest {
         context.forms.read(takeBody(maxBytes), contentType(), request::reserveFields);
     request.onEnd(reading.release());
     return BodyInput.await(reading.form());
+  }
+
+  @Override
+  public HttpResponse file(ContentType type, Path file) throws IOException {
+    FileChannel channel = FileChannel.open(file);
+    request.onEnd(() -> FileBody.close(channel));
+    FileBody body = FileBody.of(type, channel);
+    return HttpResponse.create().withEntity(body.entity()).addAttribute(FileBody.KEY, body);
   }
 
   @Override

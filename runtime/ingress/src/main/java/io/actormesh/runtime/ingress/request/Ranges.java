@@ -17,7 +17,6 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.ResponseEntity;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
-import org.apache.pekko.stream.javadsl.FileIO;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -25,7 +24,6 @@ import org.apache.pekko.util.ByteString;
 /** Serves range requests (RFC 9110, section 14). {@link ConditionalResponses} applies them. */
 public final class Ranges {
   private static final HttpHeader ACCEPT_BYTES = RawHeader.create("Accept-Ranges", "bytes");
-  private static final int FILE_CHUNK_BYTES = 64 * 1024;
 
   /** The range of a {@link PublishedBody} to send. The route's publisher must omit the rest. */
   public static final AttributeKey<ByteRange> SELECTED =
@@ -84,8 +82,7 @@ public final class Ranges {
     FileBody file = response.getAttribute(FileBody.KEY).orElse(null);
     Source<ByteString, ?> part =
         file != null && file.entity().equals(entity)
-            ? FileIO.fromPath(
-                    file.path(), (int) Math.min(range.size(), FILE_CHUNK_BYTES), range.start())
+            ? file.read(range.start(), range.end())
                 .via(new RangeSlice(range, range.start(), length))
             : entity.getDataBytes().via(new RangeSlice(range, offset, length));
     return HttpEntities.create(entity.getContentType(), range.size(), part);

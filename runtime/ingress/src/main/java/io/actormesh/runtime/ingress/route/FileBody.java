@@ -1,15 +1,66 @@
 package io.actormesh.runtime.ingress.route;
 
-import java.nio.file.Path;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
+import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.ResponseEntity;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
 
 /**
- * The file that a response's entity reads. Pekko's entity hides its path, so a range could
- * otherwise be served only by reading all bytes before it.
+ * The open file that a response's entity reads. Pekko's entity hides its path, and opens the file
+ * only after it has taken the length, which may then belong to another version.
  *
- * @param entity the entity to which the path applies, since a handler can replace the entity
+ * @param entity the entity that reads the file, since a handler can replace the entity
  */
-public record FileBody(Path path, ResponseEntity entity) {
+public record FileBody(FileChannel channel, ResponseEntity entity) {
+
   public static final AttributeKey<FileBody> KEY = AttributeKey.create("file-body", FileBody.class);
+
+  private static final int CHUNK_BYTES = 64 * 1024;
+
+  /** Returns the body of a whole file. */
+  public static FileBody of(ContentType type, FileChannel channel) throws IOException {
+    long size = channel.size();
+    return new FileBody(
+        channel,
+        size == 0
+            ? HttpEntities.create(type, ByteString.emptyByteString())
+            : HttpEntities.create(type, size, read(channel, 0, size)));
+  }
+
+  /** Returns the bytes from {@code start} until before {@code end}. */
+  public Source<ByteString, NotUsed> read(long start, long end) {
+    return read(channel, start, end);
+  }
+
+  private static Source<ByteString, NotUsed> read(FileChannel channel, long start, long end) {
+    return Source.unfoldResource(
+        () -> new AtomicLong(start),
+        position -> {
+          var chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, end - position.get()));
+          int count = chunk.hasRemaining() ? channel.read(chunk, position.get()) : -1;
+          position.addAndGet(count);
+          return count < 0
+              ? Optional.empty()
+              : Optional.of(ByteString.fromArrayUnsafe(chunk.array(), 0, count));
+        },
+        position -> {});
+  }
+
+  /** Closes a file that was opened for reading. */
+  public static void close(FileChannel channel) {
+    try {
+      channel.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 }
