@@ -182,9 +182,12 @@ class IngressKeySetTest {
 
       await()
           .untilAsserted(
-              () ->
-                  assertThat(greet(ingress, "invalid").body())
-                      .contains("MESH-INGRESS-LIMIT", "verification of a token"));
+              () -> {
+                // The previous probe may have held the last slot while the flood was arriving.
+                flood.add(new RawHttp(ingress.ingress.port()).send(request));
+                assertThat(greet(ingress, "invalid").body())
+                    .contains("MESH-INGRESS-LIMIT", "verification of a token");
+              });
       await().until(() -> ingress.ingress.inFlight() == 0);
       assertThat(greet(ingress, valid).statusCode()).isEqualTo(200);
       for (RawHttp connection : flood) {
