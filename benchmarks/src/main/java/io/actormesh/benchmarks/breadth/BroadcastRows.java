@@ -12,7 +12,7 @@ import io.actormesh.benchmarks.calls.Backends;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
-import io.actormesh.throttle.stream.Broadcast;
+import io.actormesh.throttle.stream.Broadcaster;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -83,7 +83,7 @@ public final class BroadcastRows {
   }
 
   private static MeshNodeBuilder board(AtomicInteger streams) {
-    Broadcast<Arrival> arrivals = new Broadcast<>(256);
+    Broadcaster<Arrival> arrivals = new Broadcaster<>(256);
     Source<Arrival, NotUsed> counted =
         arrivals
             .source()

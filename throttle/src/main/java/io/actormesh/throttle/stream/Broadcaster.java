@@ -19,7 +19,7 @@ import org.apache.pekko.stream.javadsl.Source;
  *
  * @param <T> the type of the elements
  */
-public final class Broadcast<T> {
+public final class Broadcaster<T> {
 
   private final Set<BoundedSourceQueue<T>> queues = ConcurrentHashMap.newKeySet();
   private final int bufferSize;
@@ -31,7 +31,7 @@ public final class Broadcast<T> {
    * @param bufferSize the number of elements by which a stream can always fall behind
    * @throws IllegalArgumentException if the size is not positive
    */
-  public Broadcast(int bufferSize) {
+  public Broadcaster(int bufferSize) {
     if (bufferSize <= 0) {
       throw new IllegalArgumentException("bufferSize: " + bufferSize + " (expected: > 0)");
     }

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("full")
-class BroadcastTest {
+class BroadcasterTest {
 
   @RegisterExtension static final Streams STREAMS = new Streams();
 
-  private final Broadcast<Integer> broadcast = new Broadcast<>(4);
+  private final Broadcaster<Integer> broadcast = new Broadcaster<>(4);
 
   @Test
   void streamReceivesLaterElementsAndTheEnd() {
@@ -60,7 +60,7 @@ class BroadcastTest {
   }
 
   private static long bytesPerDelivery(int streams) throws Exception {
-    Broadcast<Integer> elements = new Broadcast<>(4);
+    Broadcaster<Integer> elements = new Broadcaster<>(4);
     Semaphore delivered = new Semaphore(0);
     Set<Long> threads = ConcurrentHashMap.newKeySet();
     for (int i = 0; i < streams; i++) {
