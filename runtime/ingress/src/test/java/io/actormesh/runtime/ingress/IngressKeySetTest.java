@@ -176,15 +176,16 @@ class IngressKeySetTest {
               "GET /orders/1 HTTP/1.1",
               "Host: x",
               "Authorization: Bearer " + signed(issuer.rsa, "unknown"));
-      for (int i = 0; i < 1024; i++) {
-        flood.add(new RawHttp(ingress.ingress.port()).send(request));
-      }
 
+      // The flood grows in steps, because the limit of new connections would reject a burst.
       await()
+          .pollInterval(Duration.ofMillis(50))
+          .atMost(Duration.ofSeconds(40))
           .untilAsserted(
               () -> {
-                // The previous probe may have held the last slot while the flood was arriving.
-                flood.add(new RawHttp(ingress.ingress.port()).send(request));
+                for (int i = 0; i < 20; i++) {
+                  flood.add(new RawHttp(ingress.ingress.port()).send(request));
+                }
                 assertThat(greet(ingress, "invalid").body())
                     .contains("MESH-INGRESS-LIMIT", "verification of a token");
               });
