@@ -14,15 +14,15 @@ export function FailedInstances({ workflow }: { workflow: string }) {
   const live = useLive<FailedPage>(`${base}/failed?limit=20&after=${encodeURIComponent(failedAfter)}${filter && `&${filter}`}`, ON_DEMAND);
   const { buttons, outcome } = useActions();
   const scope = lane ? `lane ${lane}` : "all lanes";
-  const retryAll = {
+  const retryAll = (revision: string) => ({
     label: "Retry all",
-    path: `${base}/failed/retry?${filter || "all=true"}`,
+    path: `${base}/failed/retry?${filter || "all=true"}&revision=${revision}`,
     done: `Retrying the failed instances of ${scope} in the background.`,
     confirm: {
       title: `Retry the failed instances of ${scope}?`,
-      text: "Each instance that has failed so far restarts its retry schedule, including those on other pages. The limits and pause of its lane apply.",
+      text: "Each listed instance restarts its retry schedule, including those on other pages. The limits and pause of its lane apply.",
     },
-  };
+  });
   const retry = ({ id, failedAt }: FailedPage["instances"][number]) => ({
     label: "Retry",
     name: `Retry ${id}`,
@@ -31,9 +31,9 @@ export function FailedInstances({ workflow }: { workflow: string }) {
   });
   return (
     <LivePanel title="Failed instances" note={`in ${scope}, oldest first`} live={live}>
-      {({ instances, next, actions }) => (
+      {({ instances, next, revision, actions }) => (
         <>
-          <div class="tools">{buttons(actions, { retry: retryAll })}</div>
+          <div class="tools">{buttons(actions, { retry: retryAll(revision) })}</div>
           {outcome}
           <div class="instances">
             {instances.length === 0 ? (

@@ -28,6 +28,17 @@ record JdbcFailedIndex(Database database, JdbcWorkflowIndex.Runner runner) imple
   }
 
   @Override
+  public long lastOrdinal(String workflow, String lane) {
+    String order = (lane.isEmpty() ? "" : "lane DESC, ") + "ordinal DESC LIMIT 1";
+    var sql =
+        new NumberedSql("SELECT ordinal" + FROM + range(lane) + " ORDER BY service DESC, " + order);
+    Object[] arguments = sql.arguments(workflow, lane, 0L, Long.MAX_VALUE);
+    List<Long> last =
+        inIndexOrder(it -> Jdbc.query(it, sql.text(), row -> row.getLong(1), arguments));
+    return last.isEmpty() ? 0 : last.get(0);
+  }
+
+  @Override
   public Extent extent(String workflow, String lane, long upTo) {
     var sql = new NumberedSql("SELECT count(*), max(ordinal)" + FROM + range(lane));
     Object[] arguments = sql.arguments(workflow, lane, 0L, upTo);

@@ -165,7 +165,8 @@ class DashboardQueuesTest {
       assertThat(phase(hooks, id)).isEqualTo(COMPLETED);
 
       page.locator("button:text-is('Retry all')").click();
-      page.locator("dialog button.danger").click();
+      Request all = page.waitForRequest("**/retry?*", page.locator("dialog button.danger")::click);
+      assertThat(all.url()).containsPattern("revision=[1-9]");
       await()
           .atMost(TIMEOUT)
           .until(() -> ids.stream().allMatch(it -> phase(hooks, it) == COMPLETED));

@@ -82,6 +82,7 @@ final class WorkflowTables {
       context.println("No instances have failed.");
     } else {
       context.println(table);
+      context.println("Revision: " + cell(page, "revision"));
     }
     if (!page.path("next").asText().isEmpty()) {
       context.println("To list more instances, pass --after " + cell(page, "next"));

@@ -3,6 +3,7 @@ package io.actormesh.meshctl;
 import static io.actormesh.meshctl.TextFormats.printable;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
@@ -21,6 +22,7 @@ final class WorkflowsCommand implements Callable<Integer> {
 
   private static final String WORKFLOW = "The workflow's name.";
   private static final String ID = "The instance's ID.";
+  private static final String IF_STEP = "Fails if the instance is at another step.";
   private static final String LANE = "Selects only the instances of this lane.";
   private static final String REASON = "The reason, which appears in the instance's history.";
 
@@ -111,14 +113,21 @@ final class WorkflowsCommand implements Callable<Integer> {
       @Option(names = "--lane", paramLabel = "<lane>", defaultValue = "", description = LANE)
           String lane,
       @Option(names = "--all", description = "Selects all lanes, or a workflow without lanes.")
-          boolean all) {
+          boolean all,
+      @Option(
+              names = "--if-revision",
+              paramLabel = "<revision>",
+              description =
+                  "Omits the instances that have failed since 'failed' printed this revision.")
+          Optional<String> revision) {
     if (all != lane.isEmpty()) {
       throw new ParameterException(spec.commandLine(), "Specify either --lane or --all.");
     }
     return execute(
         AdminRequest.of("POST", "workflows", required(workflow), "failed", "retry")
             .with("lane", lane)
-            .with("all", all ? "true" : ""),
+            .with("all", all ? "true" : "")
+            .with("revision", nonEmpty("--if-revision", revision)),
         response ->
             context.println(
                 "Retrying "
@@ -148,9 +157,19 @@ final class WorkflowsCommand implements Callable<Integer> {
       })
   int retry(
       @Parameters(index = "0", paramLabel = "<workflow>", description = WORKFLOW) String workflow,
-      @Parameters(index = "1", paramLabel = "<id>", description = ID) String id) {
+      @Parameters(index = "1", paramLabel = "<id>", description = ID) String id,
+      @Option(names = "--if-step", paramLabel = "<step>", description = IF_STEP)
+          Optional<String> step,
+      @Option(
+              names = "--if-failed-at",
+              paramLabel = "<time>",
+              description =
+                  "Fails unless the instance still has the failure with this 'failedAt' in the JSON of 'failed'.")
+          Optional<String> failedAt) {
     return execute(
-        action(workflow, id, "retry"),
+        action(workflow, id, "retry")
+            .with("step", nonEmpty("--if-step", step))
+            .with("failedAt", nonEmpty("--if-failed-at", failedAt)),
         response ->
             context.println(
                 "Retrying "
@@ -171,9 +190,13 @@ final class WorkflowsCommand implements Callable<Integer> {
       @Parameters(index = "0", paramLabel = "<workflow>", description = WORKFLOW) String workflow,
       @Parameters(index = "1", paramLabel = "<id>", description = ID) String id,
       @Option(names = "--reason", paramLabel = "<text>", defaultValue = "", description = REASON)
-          String reason) {
+          String reason,
+      @Option(names = "--if-step", paramLabel = "<step>", description = IF_STEP)
+          Optional<String> step) {
     return execute(
-        action(workflow, id, "cancel").with("reason", reason),
+        action(workflow, id, "cancel")
+            .with("reason", reason)
+            .with("step", nonEmpty("--if-step", step)),
         response -> {
           context.println(
               "Canceled "
@@ -230,6 +253,14 @@ final class WorkflowsCommand implements Callable<Integer> {
 
   private AdminRequest action(String workflow, String id, String action) {
     return AdminRequest.of("POST", "workflows", required(workflow), action).with("id", id);
+  }
+
+  /** Rejects an empty condition, which an unset variable in a script would turn into none. */
+  private String nonEmpty(String option, Optional<String> value) {
+    if (value.filter(String::isEmpty).isPresent()) {
+      throw new ParameterException(spec.commandLine(), option + " must not be empty.");
+    }
+    return value.orElse("");
   }
 
   /** Rejects an empty path segment, which would select a different route. */

@@ -105,6 +105,7 @@ record LaneJson(Reply reply, Instant now) {
   Map<String, Object> failed() {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("instances", reply.failed().stream().map(this::instance).toList());
+    json.put("revision", Long.toString(reply.revision()));
     json.put("next", reply.next());
     json.put(
         "actions", reply.failed().stream().flatMap(it -> actions(it).stream()).distinct().toList());

@@ -42,7 +42,7 @@ record LaneRoutes(ConsumerAdmin consumers, InstantSource clock, Executor executo
     PAUSE("POST", "lanes/{name}/pause", AdminRole.OPERATE, "lane"),
     RESUME("POST", "lanes/{name}/resume", AdminRole.OPERATE, "lane"),
     FAILED("GET", "workflows/{name}/failed", AdminRole.OPERATE, "lane after limit"),
-    RETRY("POST", "workflows/{name}/failed/retry", AdminRole.WRITE, "lane all");
+    RETRY("POST", "workflows/{name}/failed/retry", AdminRole.WRITE, "lane all revision");
 
     private final String method;
     private final String path;
@@ -87,7 +87,7 @@ record LaneRoutes(ConsumerAdmin consumers, InstantSource clock, Executor executo
     String revision = query.getOrElse("revision", "");
     if (query.get("revision").isPresent() && !revision.matches("[\\w.-]{1,100}")) {
       throw new IllegalArgumentException(
-          "The revision is invalid (expected: the value of 'revision' in the lane)");
+          "The revision is invalid (expected: the value of 'revision' in the lane or in the list of failed instances)");
     }
     if (route == Route.RETRY && !query.getOrElse("all", "").equals(lane.isEmpty() ? "true" : "")) {
       throw new IllegalArgumentException("Specify either lane=<lane> or all=true");
@@ -105,7 +105,7 @@ record LaneRoutes(ConsumerAdmin consumers, InstantSource clock, Executor executo
       case RESUME -> LaneRequest.of(Action.RESUME, lane);
       case FAILED ->
           LaneRequest.page(Action.LIST_FAILED, lane, after, QueryParameters.limit(query));
-      case RETRY -> LaneRequest.of(Action.RETRY_FAILED, lane);
+      case RETRY -> LaneRequest.of(Action.RETRY_FAILED, lane).ifRevision(revision);
     };
   }
 

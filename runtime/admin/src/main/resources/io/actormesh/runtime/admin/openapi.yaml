@@ -771,6 +771,7 @@ paths:
       - {$ref: '#/components/parameters/Workflow'}
       - {name: lane, in: query, description: 'The lane.', schema: {type: string}}
       - {name: all, in: query, description: 'Set to true instead of naming a lane.', schema: {type: boolean}}
+      - {name: revision, in: query, description: 'The revision of the list that the caller saw. Later failures are not retried.', schema: {type: string}}
       responses:
         '200':
           description: The retry is stored, and continues in the background.
@@ -1839,9 +1840,10 @@ components:
               actions: {type: array, items: {type: string, enum: [retry]}, description: The actions that are possible. There are none during a pause.}
             required: [id, lane, step, attempts, error, failedAt, actions]
         next: {type: string, description: 'The value of after for the next page, or an empty string on the last page.'}
+        revision: {type: string, description: 'Identifies the failures so far, including those on other pages.'}
         actions: {type: array, items: {type: string, enum: [retry]}, description: The actions that are possible in bulk.}
         warnings: {type: array, items: {type: string}, description: The conditions that the operator should know.}
-      required: [instances, next, actions, warnings]
+      required: [instances, next, revision, actions, warnings]
     BulkRetry:
       type: object
       properties:

@@ -135,6 +135,7 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
             List.of(failed),
             "",
             1,
+            1,
             request.revision().equals("old"),
             Map.of()));
   }

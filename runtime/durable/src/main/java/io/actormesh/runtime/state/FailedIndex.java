@@ -33,6 +33,9 @@ public interface FailedIndex {
   /** Returns the first rows whose ordinals are above {@code after} and at most {@code upTo}. */
   List<Row> page(String workflow, String lane, long after, long upTo, int limit);
 
+  /** Returns the highest ordinal without counting the rows, or 0 if there are none. */
+  long lastOrdinal(String workflow, String lane);
+
   /** Counts the rows whose ordinals are at most {@code upTo}. */
   Extent extent(String workflow, String lane, long upTo);
 

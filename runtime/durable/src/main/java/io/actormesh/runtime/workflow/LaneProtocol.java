@@ -1,12 +1,13 @@
 package io.actormesh.runtime.workflow;
 
+import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.lane.FailedPage;
 import io.actormesh.runtime.lane.LaneLimits;
 import io.actormesh.runtime.lane.LaneStatus;
 import io.actormesh.runtime.reminder.BookkeepingReminder;
+import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.Done;
@@ -52,8 +53,15 @@ public final class LaneProtocol {
       String id, String lane, long after, long upTo, int pass, ActorRef<Done> replyTo)
       implements LaneCommand, BookkeepingReminder {}
 
-  /** Retries an instance only if it still has the failure of the given turn. */
-  public record RetryTurn(String id, long turn, ActorRef<Done> replyTo) implements LaneCommand {}
+  /**
+   * Retries or cancels an instance only if it is still at the given turn. The reply is its new
+   * phase, or empty if it has moved on.
+   *
+   * @param cancellation the reason for a cancellation, or empty for a retry
+   */
+  public record ChangeTurn(
+      String id, long turn, Optional<String> cancellation, ActorRef<Optional<Phase>> replyTo)
+      implements LaneCommand {}
 
   private LaneProtocol() {}
 
@@ -67,8 +75,8 @@ public final class LaneProtocol {
             ListFailed.class, "lane-failed",
             RetryFailed.class, "lane-retry-failed")
         .forEach((type, name) -> contract.operation(type, it -> it.named(name).idempotent()));
-    for (var type : List.of(ContinueRetry.class, RetryTurn.class)) {
-      contract.operation(type, operation -> operation.internal().idempotent());
-    }
+    contract.operation(ContinueRetry.class, operation -> operation.internal().idempotent());
+    // A repeated message would report its own change as a conflict.
+    contract.operation(ChangeTurn.class, OperationBuilder::internal);
   }
 }

@@ -11,7 +11,7 @@ import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.events.LaneSettings;
 import io.actormesh.runtime.workflow.InstanceViews;
-import io.actormesh.runtime.workflow.LaneProtocol.RetryTurn;
+import io.actormesh.runtime.workflow.LaneProtocol.ChangeTurn;
 import io.actormesh.runtime.workflow.LoadedInstance;
 import io.actormesh.runtime.workflow.PlannedStep;
 import io.actormesh.runtime.workflow.ResidentInstances;
@@ -21,6 +21,7 @@ import io.actormesh.runtime.workflow.WorkflowEvent;
 import io.actormesh.runtime.workflow.WorkflowEvent.Movement;
 import io.actormesh.runtime.workflow.WorkflowInstance;
 import io.actormesh.runtime.workflow.WorkflowInstance.Origin;
+import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
 import io.actormesh.runtime.workflow.WorkflowPlan;
 import io.actormesh.runtime.workflow.WorkflowProtocol;
 import io.actormesh.runtime.workflow.WorkflowProtocol.AwaitResult;
@@ -175,15 +176,7 @@ final class HostedWorkflow {
                 Load::replyTo,
                 (instance, load) ->
                     EntityDecision.reply(LoadedInstance.of(used(load.id(), instance))))
-            .on(
-                RetryTurn.class,
-                RetryTurn::replyTo,
-                (instance, retry, context) ->
-                    store(
-                        instance.position().turn() == retry.turn()
-                            ? at(instance, context).retry()
-                            : Optional.empty(),
-                        next -> Done.done()))
+            .on(ChangeTurn.class, ChangeTurn::replyTo, this::changeTurn)
             .onStatus(AwaitResult.class, AwaitResult::replyTo, this::awaitResult);
     new HostedLanes(workflow.contract(), () -> requireNonNull(node)).addTo(entity);
     if (plan.steps().stream().anyMatch(step -> step.work() instanceof PlannedStep.Wait)) {
@@ -196,6 +189,17 @@ final class HostedWorkflow {
           });
     }
     return entity.build();
+  }
+
+  private EntityDecision<WorkflowEvent, WorkflowInstance, Optional<Phase>> changeTurn(
+      WorkflowInstance instance, ChangeTurn change, DecisionContext context) {
+    if (instance.position().turn() != change.turn()) {
+      return EntityDecision.reply(Optional.empty());
+    }
+    Transitions at = at(instance, context);
+    return store(
+        change.cancellation().map(at::cancel).orElseGet(at::retry),
+        next -> Optional.of(next.position().phase()));
   }
 
   /** Counts an instance as resident, and returns it. */

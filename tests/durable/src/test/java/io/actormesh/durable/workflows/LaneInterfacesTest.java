@@ -36,11 +36,16 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.pekko.Done;
@@ -447,12 +452,48 @@ class LaneInterfacesTest {
     String retry = "http://127.0.0.1:" + mesh.node(0).adminPort() + path;
     URI seen = URI.create(retry + get(jobs.failed("seen", 1)).instances().get(0).failedAt());
 
-    assertThat(send("POST", seen, "")).startsWith("200");
+    Callable<String> click = () -> send("POST", seen, "").substring(0, 3);
+    ExecutorService operators = Executors.newCachedThreadPool();
+    List<String> statuses = new ArrayList<>();
+    for (var status : operators.invokeAll(Collections.nCopies(8, click))) {
+      statuses.add(status.get());
+    }
+    operators.shutdown();
+
+    assertThat(statuses).containsOnly("200", "409").containsOnlyOnce("200");
     assertThat(phase(jobs, "seen")).isEqualTo(FAILED);
     assertThat(send("POST", seen, "")).startsWith("409");
     assertThat(send("POST", URI.create(retry), "")).startsWith("400").contains("failedAt");
     assertThat(attempts).containsEntry("seen", 4);
     assertThat(get(jobs.lane("seen").status()).retrying()).isZero();
+  }
+
+  @Test
+  void bulkRetryOfARevisionOmitsLaterFailures() throws Exception {
+    fail("listed", "listed-1");
+    String list = run("workflows", "failed", "hooks", "--lane", "listed");
+    String revision = list.replaceFirst("(?s).*Revision: (\\d+).*", "$1");
+    fail("listed", "listed-2");
+    String retry = "workflows retry-failed hooks --lane listed --if-revision ";
+
+    assertThat(run((retry + revision).split(" "))).contains("Retrying 1 instance.");
+    assertThat(phase(jobs, "listed-1")).isEqualTo(FAILED);
+    assertThat(run((retry + revision).split(" "))).contains("Retrying 0 instances.");
+    assertThat(run((retry + "latest").split(" "))).contains("The revision is invalid");
+    assertThat(attempts).containsEntry("listed-1", 4).containsEntry("listed-2", 2);
+  }
+
+  @Test
+  void cancellationAtAnotherStepIsRefused() throws Exception {
+    fail("steps", "steps-1");
+
+    assertThat(run("workflows", "cancel", "hooks", "steps-1", "--if-step", "ship"))
+        .contains("Nothing was canceled, because the instance is at 'post'");
+    assertThat(run("workflows", "cancel", "hooks", "steps-1", "--if-step", ""))
+        .contains("--if-step must not be empty");
+    assertThat(phase(jobs, "steps-1")).isEqualTo(FAILED);
+    assertThat(run("workflows", "cancel", "hooks", "steps-1", "--if-step", "post")).startsWith("0");
+    assertThat(phase(jobs, "steps-1")).isNotEqualTo(FAILED);
   }
 
   private void fail(String lane, String id) throws Exception {

@@ -12,8 +12,9 @@ import io.actormesh.runtime.reminder.Reminders;
 import io.actormesh.runtime.state.FailedIndex;
 import io.actormesh.runtime.state.FailedIndex.Extent;
 import io.actormesh.runtime.state.FailedIndex.Row;
+import io.actormesh.runtime.workflow.LaneProtocol.ChangeTurn;
 import io.actormesh.runtime.workflow.LaneProtocol.ContinueRetry;
-import io.actormesh.runtime.workflow.LaneProtocol.RetryTurn;
+import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
 import io.actormesh.runtime.workflow.WorkflowProtocol;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Command;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -61,11 +63,11 @@ public record FailedInstances(
     return switch (request.action()) {
       case LIST_FAILED -> list(request.lane(), request.cursor(), request.limit());
       case RETRY_FAILED ->
-          retryAll(request.lane())
+          retryAll(request.lane(), request.revision())
               .thenCombine(
                   owner(List.of()),
                   (count, owner) ->
-                      new Reply(owner, List.of(), List.of(), "", count, false, Map.of()));
+                      new Reply(owner, List.of(), List.of(), "", count, 0, false, Map.of()));
       case LIST, STATUS, LIMIT, PAUSE, RESUME, OVERRUNS ->
           LaneOperations.serve(consumers, WorkflowProtocol.consumerOf(workflow), request);
     };
@@ -73,9 +75,12 @@ public record FailedInstances(
 
   private CompletionStage<Reply> list(String lane, String cursor, int limit) {
     long after = cursor.isEmpty() ? 0 : Long.parseLong(cursor);
-    // The additional row reveals whether there is a next page.
-    return query(index -> index.page(workflow, lane, after, Long.MAX_VALUE, limit + 1))
-        .thenCompose(rows -> page(rows, limit));
+    return query(index -> index.lastOrdinal(workflow, lane))
+        .thenCompose(
+            revision ->
+                // The additional row reveals whether there is a next page.
+                query(index -> index.page(workflow, lane, after, revision, limit + 1))
+                    .thenCompose(rows -> page(rows, limit, revision)));
   }
 
   private CompletionStage<Owner> owner(List<FailedInstance> listed) {
@@ -84,7 +89,7 @@ public record FailedInstances(
         name, (store, it) -> new LaneOperations(store, it, consumers.lanes(name)).owner(listed));
   }
 
-  private CompletionStage<Reply> page(List<Row> rows, int limit) {
+  private CompletionStage<Reply> page(List<Row> rows, int limit, long revision) {
     List<FailedInstance> page = new ArrayList<>();
     int chars = 0;
     while (page.size() < Math.min(limit, rows.size()) && chars < ConsumerServer.MAX_PAGE_CHARS) {
@@ -97,20 +102,20 @@ public record FailedInstances(
     String next =
         page.size() < rows.size() ? Long.toString(rows.get(page.size() - 1).ordinal()) : "";
     return owner(page)
-        .thenApply(owner -> new Reply(owner, List.of(), page, next, 0, false, Map.of()));
+        .thenApply(owner -> new Reply(owner, List.of(), page, next, 0, revision, false, Map.of()));
   }
 
   /**
-   * Starts a bulk retry unless one is running, and returns the number of instances that it covers.
+   * Starts a bulk retry, and returns the number of instances that it covers. Without a revision,
+   * the request joins a running retry, so that repeating it retries no instance twice.
    */
-  private CompletionStage<Long> retryAll(String lane) {
+  private CompletionStage<Long> retryAll(String lane, String revision) {
+    if (!revision.isEmpty()) {
+      return start(lane, Long.parseLong(revision));
+    }
     return query(index -> remaining(index, lane))
         .thenCompose(
-            remaining ->
-                remaining > 0
-                    ? completedStage(remaining)
-                    : query(index -> index.extent(workflow, lane, Long.MAX_VALUE))
-                        .thenCompose(all -> start(lane, all)));
+            remaining -> remaining > 0 ? completedStage(remaining) : start(lane, Long.MAX_VALUE));
   }
 
   /** Counts the instances that a running first pass has still to retry. */
@@ -119,6 +124,10 @@ public record FailedInstances(
         .filter(name -> name.matches("[0-9]{1,18}"))
         .mapToLong(upTo -> index.extent(workflow, lane, Long.parseLong(upTo)).count())
         .sum();
+  }
+
+  private CompletionStage<Long> start(String lane, long upTo) {
+    return query(index -> index.extent(workflow, lane, upTo)).thenCompose(all -> start(lane, all));
   }
 
   /** Runs the first slice before it replies, so that a small retry has then taken effect. */
@@ -159,10 +168,14 @@ public record FailedInstances(
             });
   }
 
-  private CompletableFuture<Done> retry(Row row) {
+  private CompletableFuture<Optional<Phase>> retry(Row row) {
     return Bookkeeping.of(clients.get())
         .withDeadline(CALL_DEADLINE)
-        .ask(RetryTurn::new, row.failure().instance().id(), row.failure().turn());
+        .ask(
+            ChangeTurn::new,
+            row.failure().instance().id(),
+            row.failure().turn(),
+            Optional.<String>empty());
   }
 
   private CompletionStage<Done> endPass(Progress at) {

@@ -41,7 +41,7 @@ record LaneOperations(ConsumerStore store, RegisteredConsumer consumer, LaneSett
       overruns.keySet().retainAll(Set.copyOf(request.names()));
       Owner unread = new Owner(false, false, List.of());
       return CompletableFuture.completedStage(
-          new Reply(unread, List.of(), List.of(), "", 0, false, overruns));
+          new Reply(unread, List.of(), List.of(), "", 0, 0, false, overruns));
     }
     return consumers
         .query(
@@ -84,7 +84,7 @@ record LaneOperations(ConsumerStore store, RegisteredConsumer consumer, LaneSett
     long failed =
         workflow().map(name -> failed().extent(name, lane, Long.MAX_VALUE).count()).orElse(0L);
     LaneStatus status = status(store.lanes().snapshot(consumer, lane), failed);
-    return new Reply(owner(), List.of(status), List.of(), "", 0, conflict, Map.of());
+    return new Reply(owner(), List.of(status), List.of(), "", 0, 0, conflict, Map.of());
   }
 
   private static boolean isUnused(Snapshot lane) {
@@ -147,13 +147,13 @@ record LaneOperations(ConsumerStore store, RegisteredConsumer consumer, LaneSett
     for (Snapshot lane : lanes.values()) {
       if (page.size() == limit || chars > ConsumerServer.MAX_PAGE_CHARS) {
         return new Reply(
-            owner(), page, List.of(), page.get(page.size() - 1).name(), 0, false, Map.of());
+            owner(), page, List.of(), page.get(page.size() - 1).name(), 0, 0, false, Map.of());
       }
       // The fields without text take about 225 bytes, and a character up to 3.
       chars += 75 + lane.lane().length();
       page.add(status(lane, failed.getOrDefault(lane.lane(), 0L)));
     }
-    return new Reply(owner(), page, List.of(), "", 0, false, Map.of());
+    return new Reply(owner(), page, List.of(), "", 0, 0, false, Map.of());
   }
 
   private LaneStatus status(Snapshot lane, long failed) {

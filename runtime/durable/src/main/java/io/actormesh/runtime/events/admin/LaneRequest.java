@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lane the lane's name. If it is empty, the request for failed instances covers all lanes
  * @param limits the new limits of {@link Action#LIMIT}, or null for the declared ones
- * @param revision the {@linkplain #revisionOf revision} that {@link Action#LIMIT} requires, or an
- *     empty string for any
+ * @param revision the {@linkplain #revisionOf revision} that {@link Action#LIMIT} requires, or the
+ *     {@link Reply#revision} up to which {@link Action#RETRY_FAILED} retries. An empty string means
+ *     any
  * @param cursor the {@link Reply#next} of the previous page, or an empty string
  * @param limit the page size
  * @param names the lanes of {@link Action#OVERRUNS}
@@ -58,6 +59,7 @@ public record LaneRequest(
    * @param lanes a page of lanes, or the requested lane
    * @param next the cursor of the next page, or an empty string on the last page
    * @param count the number of instances that a bulk retry covers
+   * @param revision the ordinal of the latest failure in all pages of a list
    * @param conflict whether the limits were not changed because they have another revision
    * @param overruns the result of {@link Action#OVERRUNS}, by lane
    */
@@ -67,6 +69,7 @@ public record LaneRequest(
       List<FailedInstance> failed,
       String next,
       long count,
+      long revision,
       boolean conflict,
       Map<String, Integer> overruns) {
 
@@ -87,7 +90,7 @@ public record LaneRequest(
                           it.failed(),
                           it.oldest()))
               .toList();
-      return new Reply(owner, sums, failed, next, count, conflict, overruns);
+      return new Reply(owner, sums, failed, next, count, revision, conflict, overruns);
     }
   }
 
@@ -109,7 +112,7 @@ public record LaneRequest(
     return new LaneRequest(Action.OVERRUNS, "", null, "", "", 1, names);
   }
 
-  /** Returns a copy that changes the limits only if they have the given revision. */
+  /** Returns a copy that applies only to what the caller has seen at the given revision. */
   public LaneRequest ifRevision(String expected) {
     return new LaneRequest(action, lane, limits, expected, cursor, limit, List.of());
   }
@@ -141,6 +144,10 @@ public record LaneRequest(
     if (action == Action.LIST_FAILED && !cursor.matches("[0-9]{0,18}")) {
       return Optional.of(
           "The cursor is invalid (expected: the value of 'next' in the previous page)");
+    }
+    if (action == Action.RETRY_FAILED && !revision.matches("[0-9]{0,18}")) {
+      return Optional.of(
+          "The revision is invalid (expected: the value of 'revision' in the list of failed instances)");
     }
     boolean allLanes = lane.isEmpty() && (action == Action.LIST || concernsFailed());
     return RoutedConsumerAdmin.validatePage(cursor, limit)

@@ -11,7 +11,7 @@ import io.actormesh.runtime.events.admin.WorkflowRequest.Action;
 import io.actormesh.runtime.events.admin.WorkflowRequest.Reply;
 import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.failure.StageFailures;
-import io.actormesh.runtime.workflow.LaneProtocol.RetryTurn;
+import io.actormesh.runtime.workflow.LaneProtocol.ChangeTurn;
 import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Attempts;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Cancel;
@@ -20,7 +20,6 @@ import io.actormesh.runtime.workflow.WorkflowProtocol.Inspect;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Inspection;
 import io.actormesh.runtime.workflow.WorkflowProtocol.InstanceStatus;
 import io.actormesh.runtime.workflow.WorkflowProtocol.Resolve;
-import io.actormesh.runtime.workflow.WorkflowProtocol.Retry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 
@@ -90,7 +90,7 @@ public record WorkflowOperations(
     Instant failedAt = request.failedAt();
     if (failedAt != null) {
       return WorkflowReports.hasFailedAt(instance, failedAt)
-          ? client().ask(RetryTurn::new, id, instance.turn()).thenCompose(done -> resume(id))
+          ? retry(request, instance)
           : refuse(
               "Nothing was retried, because the instance has been retried, resolved or canceled since its failure at "
                   + failedAt);
@@ -101,7 +101,7 @@ public record WorkflowOperations(
       case RETRY ->
           instance.phase() == Phase.FAILED
                   || instance.attempts().flatMap(Attempts::next).isPresent()
-              ? client().ask(Retry::new, id).thenCompose(status -> resume(id))
+              ? retry(request, instance)
               : consumers
                   .change(consumer, ConsumerChange.REEVALUATE, id, 0)
                   .thenCompose(
@@ -111,24 +111,45 @@ public record WorkflowOperations(
                                   "Nothing was retried, because no step of the instance is failing")
                               : report(id, instance, false)
                                   .thenApply(WorkflowOperations::replyWith));
-      case CANCEL -> {
-        Optional<String> reason =
-            Optional.of(request.reason().isEmpty() ? "by an operator" : request.reason());
-        yield client()
-            .<Optional<InstanceStatus>>ask(replyTo -> new Cancel(id, reason, replyTo))
-            .thenCompose(
-                status ->
-                    switch (status.map(InstanceStatus::phase).orElse(Phase.RUNNING)) {
-                      case COMPLETED ->
-                          refuse("The instance has completed, so it cannot be canceled");
-                      case FAILED ->
-                          refuse(
-                              "The cancellation is stored, but the instance stays failed, because its step may have taken effect. Retry the instance, or resolve the step");
-                      default -> resume(id);
-                    });
-      }
+      case CANCEL -> cancel(request, instance);
       case RESOLVE_SUCCEEDED, RESOLVE_REJECTED -> resolve(request, instance.turn());
     };
+  }
+
+  private CompletionStage<Reply> retry(WorkflowRequest request, Inspection instance) {
+    return changeTurn(request, instance, Optional.empty(), phase -> resume(request.id()));
+  }
+
+  private CompletionStage<Reply> cancel(WorkflowRequest request, Inspection instance) {
+    String id = request.id();
+    Optional<String> reason =
+        Optional.of(request.reason().isEmpty() ? "by an operator" : request.reason());
+    return request.step().isEmpty()
+        ? client()
+            .ask(Cancel::new, id, reason)
+            .thenCompose(it -> canceled(id, it.map(InstanceStatus::phase).orElse(Phase.RUNNING)))
+        : changeTurn(request, instance, reason, phase -> canceled(id, phase));
+  }
+
+  private CompletionStage<Reply> canceled(String id, Phase phase) {
+    return switch (phase) {
+      case COMPLETED -> refuse("The instance has completed, so it cannot be canceled");
+      case FAILED ->
+          refuse(
+              "The cancellation is stored, but the instance stays failed, because its step may have taken effect. Retry the instance, or resolve the step");
+      default -> resume(id);
+    };
+  }
+
+  /** Changes the inspected turn, or checks the request again if the instance has moved since. */
+  private CompletionStage<Reply> changeTurn(
+      WorkflowRequest request,
+      Inspection instance,
+      Optional<String> cancellation,
+      Function<Phase, CompletionStage<Reply>> afterChange) {
+    return client()
+        .ask(ChangeTurn::new, request.id(), instance.turn(), cancellation)
+        .thenCompose(phase -> phase.map(afterChange).orElseGet(() -> serve(request)));
   }
 
   private CompletionStage<Reply> resolve(WorkflowRequest request, long turn) {

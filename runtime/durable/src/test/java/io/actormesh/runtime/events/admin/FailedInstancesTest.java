@@ -205,6 +205,11 @@ class FailedInstancesTest {
     }
 
     @Override
+    public long lastOrdinal(String workflow, String lane) {
+      return rows.lastKey();
+    }
+
+    @Override
     public Extent extent(String workflow, String lane, long upTo) {
       var covered = rows.headMap(upTo, true);
       return new Extent(covered.size(), covered.isEmpty() ? 0 : covered.lastKey());
