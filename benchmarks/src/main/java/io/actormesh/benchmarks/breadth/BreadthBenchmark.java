@@ -17,7 +17,7 @@ public final class BreadthBenchmark {
 
   public static void main(String[] prefixes) throws SQLException {
     EventStore database = new EventStore();
-    int warmUp = Integer.getInteger("breadth.warm-up", prefixes.length == 0 ? 3 : 20);
+    int warmUp = Integer.getInteger("breadth.warm-up", 20);
     Suite suite = new Suite(List.of(prefixes), warmUp, database.serverPid());
     // After Ctrl-C, the remaining rows would start and stop nodes during the JVM's shutdown.
     Thread halt = new Thread(() -> Runtime.getRuntime().halt(130));

@@ -15,7 +15,7 @@ import java.util.function.IntFunction;
 final class Suite {
 
   private static final int ROUNDS = 3;
-  private static final double ROUND_SECONDS = 0.25;
+  private static final double ROUND_SECONDS = 0.4;
 
   /** A row is warm when the JIT compiler uses at most this share of the JVM's CPU time. */
   private static final double MAX_JIT_SHARE = 0.1;
