@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalCopies {
 
   private static final UnaryOperator<Object> UNCHANGED = UnaryOperator.identity();
+  private static final int MAX_UNROLLED_FIELDS = 32;
 
   private final Map<Shape, UnaryOperator<Object>> structures = new HashMap<>();
 
@@ -180,6 +181,10 @@ public final class LocalCopies {
     private final CompositeShape shape;
     private List<UnaryOperator<Object>> components = List.of();
 
+    // Threads may race to write these two fields, which at worst unrolls the loop twice.
+    private int uses;
+    private @Nullable UnrolledCopier unrolled;
+
     CompositeCopier(CompositeShape shape) {
       this.shape = shape;
     }
@@ -193,7 +198,17 @@ public final class LocalCopies {
       boolean expected =
           value.getClass() == shape.rawType()
               || (shape.isWrapper() && shape.rawType().isInstance(value));
-      return expected ? shape.restore(fields(value)) : value;
+      if (!expected) {
+        return value;
+      }
+      UnrolledCopier fast = unrolled;
+      if (fast != null) {
+        return fast.copy(value);
+      }
+      if (components.size() <= MAX_UNROLLED_FIELDS && ++uses >= CompactRecord.UNROLL_AFTER) {
+        unrolled = UnrolledCopier.of(shape, components);
+      }
+      return shape.restore(fields(value));
     }
 
     @Nullable Object[] fields(Object value) {
