@@ -7,7 +7,7 @@ import io.actormesh.runtime.link.StreamFailure;
 import io.actormesh.runtime.link.StreamFault;
 import io.actormesh.runtime.stream.ElementPublisher;
 import io.actormesh.runtime.stream.ElementPublisher.Encoding;
-import io.actormesh.runtime.stream.MeshSources;
+import io.actormesh.runtime.stream.LocalProducer;
 import io.actormesh.runtime.stream.StreamFailures;
 import io.actormesh.runtime.stream.StreamLifecycle;
 import io.actormesh.runtime.stream.StreamObserver;
@@ -53,7 +53,7 @@ public final class CallArgument implements StreamObserver {
     this.codec = new AttemptCodec(initialCodec);
     this.streams = streams;
     this.lifecycle = new StreamLifecycle(name, this);
-    this.local = MeshSources.localProducer(source, lifecycle, element.rawType());
+    this.local = new LocalProducer(source, lifecycle, element.rawType()).deferred();
     this.published =
         new ElementPublisher(
             bytes == null ? source : source.via(bytes.pace()),

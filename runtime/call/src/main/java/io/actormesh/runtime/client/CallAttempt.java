@@ -31,6 +31,7 @@ import io.actormesh.runtime.link.OutboundCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RemoteFailure;
 import io.actormesh.runtime.link.StreamFailure;
+import io.actormesh.runtime.stream.LocalProducer;
 import io.actormesh.runtime.stream.MeshSources;
 import io.actormesh.runtime.stream.StreamFailures;
 import io.actormesh.runtime.stream.StreamLifecycle;
@@ -291,7 +292,7 @@ public sealed class CallAttempt<C> extends OutboundCall permits FaultyAttempt {
     } else if (call.target.operation().streamsReply()) {
       completeWithStream(
           MeshSources.localConsumer(
-              asSource(reply),
+              ((LocalProducer) reply)::open,
               newStreamLifecycle(),
               call.target.streams().runner(),
               this::streamFailure));
@@ -331,12 +332,6 @@ public sealed class CallAttempt<C> extends OutboundCall permits FaultyAttempt {
   private StreamLifecycle newStreamLifecycle() {
     String name = "the reply stream of " + key().service() + "/" + key().operation();
     return new StreamLifecycle(name, new EdgeStream(edge));
-  }
-
-  // The service host has checked the types of the reply and its elements.
-  @SuppressWarnings("unchecked")
-  private static Source<Object, NotUsed> asSource(Object reply) {
-    return (Source<Object, NotUsed>) reply;
   }
 
   private MeshFailure streamFailure(StreamFailure failure) {

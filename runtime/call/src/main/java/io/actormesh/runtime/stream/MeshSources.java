@@ -5,6 +5,7 @@ import io.actormesh.runtime.link.StreamFailure;
 import io.netty.buffer.ByteBuf;
 import java.util.concurrent.Flow;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 
@@ -26,33 +27,17 @@ public final class MeshSources {
     return Source.fromGraph(new ElementInput(elements, codec, lifecycle, failureMapper));
   }
 
-  /** Wraps a user's source on the producer side of an in-process call. */
-  public static Source<Object, NotUsed> localProducer(
-      Source<Object, NotUsed> source, StreamLifecycle lifecycle, Class<?> elementType) {
-    LocalStreamGuard guard =
-        new LocalStreamGuard(lifecycle, elementType, StreamFaultMapping::ofProducer);
-    return Source.fromMaterializer(
-            (materializer, attributes) ->
-                // The guard repeats this check, but only after materialization. Checking here
-                // avoids materializing an aborted source.
-                lifecycle
-                    .rejectionCause()
-                    .<Source<Object, NotUsed>>map(
-                        rejection -> Source.failed(StreamFaultMapping.ofProducer(rejection)))
-                    .orElseGet(() -> source.via(guard)))
-        .mapMaterializedValue(unused -> NotUsed.getInstance());
-  }
-
   /**
    * Wraps a source on the consumer side of an in-process call. The returned source can be
    * materialized only once, and starts the producer on the first demand. If it is canceled before
    * any demand, the cancellation is propagated to the producer immediately.
    *
+   * @param produced returns the source directly before its materialization
    * @param runner materializes and cancels the producer if no element is ever requested
    * @param failureMapper converts a stream failure to the exception that the consumer sees
    */
   public static Source<Object, NotUsed> localConsumer(
-      Source<Object, NotUsed> produced,
+      Supplier<Source<Object, NotUsed>> produced,
       StreamLifecycle lifecycle,
       StreamRunner runner,
       Function<StreamFailure, ? extends Throwable> failureMapper) {
@@ -66,16 +51,18 @@ public final class MeshSources {
                     .rejectionCause()
                     .<Source<Object, NotUsed>>map(
                         rejection -> Source.failed(mapFailure(rejection, failureMapper)))
-                    .orElseGet(() -> produced.via(guard)))
+                    .orElseGet(() -> produced.get().via(guard)))
         .mapMaterializedValue(
             started -> {
               var unused =
-                  started.whenComplete(
+                  // The plain method of Scala's stage would wake a thread of the common pool.
+                  started.whenCompleteAsync(
                       (ignored, neverStarted) -> {
                         if (neverStarted != null && lifecycle.cancelIfWaiting()) {
-                          runner.discard(produced);
+                          runner.discard(produced.get());
                         }
-                      });
+                      },
+                      Runnable::run);
               return NotUsed.getInstance();
             });
   }

@@ -352,7 +352,7 @@ class StreamEndsTest {
       case LINK -> transferEncoded(produced, new LongCodec());
       case OBJECT ->
           MeshSources.localConsumer(
-              MeshSources.localProducer(produced, producerLifecycle, Long.class),
+              new LocalProducer(produced, producerLifecycle, Long.class)::open,
               consumerLifecycle,
               runner,
               failure -> failure);

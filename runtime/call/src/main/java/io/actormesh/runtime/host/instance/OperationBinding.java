@@ -176,20 +176,17 @@ public final class OperationBinding<C> {
       StreamLifecycle lifecycle,
       StreamRunner runner,
       Function<StreamFailure, MeshFailure> failureMapper) {
-    return call.local()
-        ? MeshSources.localConsumer(
-            localElements.apply(
-                requireNonNull(operation.argument(operation.messageType().cast(body)))),
-            lifecycle,
-            runner,
-            failureMapper)
-        : MeshSources.remote(
-            call.argument(),
-            incoming == null
-                ? codec.argumentElements()
-                : incoming.checking(codec.argumentElements()),
-            lifecycle,
-            failureMapper);
+    if (call.local()) {
+      Source<Object, NotUsed> elements =
+          localElements.apply(
+              requireNonNull(operation.argument(operation.messageType().cast(body))));
+      return MeshSources.localConsumer(() -> elements, lifecycle, runner, failureMapper);
+    }
+    return MeshSources.remote(
+        call.argument(),
+        incoming == null ? codec.argumentElements() : incoming.checking(codec.argumentElements()),
+        lifecycle,
+        failureMapper);
   }
 
   /**

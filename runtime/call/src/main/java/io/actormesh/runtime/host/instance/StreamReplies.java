@@ -8,7 +8,7 @@ import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.LoadReport;
 import io.actormesh.runtime.stream.ElementPublisher;
 import io.actormesh.runtime.stream.ElementPublisher.Encoding;
-import io.actormesh.runtime.stream.MeshSources;
+import io.actormesh.runtime.stream.LocalProducer;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.NotUsed;
@@ -49,8 +49,8 @@ public final class StreamReplies {
     HostedStream stream = streams.openReplyStream(operation);
     stream.setSource(source);
     if (call.local()) {
-      Source<Object, NotUsed> produced =
-          MeshSources.localProducer(localElements.apply(source), stream.lifecycle(), elementType);
+      LocalProducer produced =
+          new LocalProducer(localElements.apply(source), stream.lifecycle(), elementType);
       stream.startSubscribeTimeout();
       if (!call.replyLocal(produced, false, load)) {
         stream.onCallFailed();
