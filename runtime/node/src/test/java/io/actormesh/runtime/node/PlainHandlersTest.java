@@ -443,6 +443,8 @@ class PlainHandlersTest {
     var range = send(as("ann", "/files/" + id).header("Range", "bytes=3-5"));
     assertThat(range.statusCode()).isEqualTo(206);
     assertThat(range.body()).isEqualTo("345");
+    assertThat(send(as("ann", "/files/" + id).header("Range", "bytes=3-200002")).body())
+        .isEqualTo(contents.substring(3, 200_003));
     assertThat(send(post("/hello", "Ann")).body()).isEqualTo("Hello, Ann!");
   }
 

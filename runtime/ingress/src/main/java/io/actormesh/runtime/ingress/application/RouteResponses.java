@@ -5,6 +5,7 @@ import io.actormesh.runtime.ingress.request.ConditionalResponses;
 import io.actormesh.runtime.ingress.request.IngressSettings;
 import io.actormesh.runtime.ingress.request.OpenStreams;
 import io.actormesh.runtime.ingress.request.RequestExchange;
+import io.actormesh.runtime.ingress.route.FileBody;
 import io.actormesh.runtime.ingress.stream.OpenEndedBody;
 import io.actormesh.runtime.time.LogThrottle;
 import java.util.ArrayList;
@@ -106,6 +107,14 @@ final class RouteResponses {
     if (exchange.request.method().equals(HttpMethods.HEAD)) {
       discard(response);
       return checked;
+    }
+    ByteString shortFile =
+        FileBody.of(checked)
+            .flatMap(file -> file.readShort(0, entity.getContentLengthOption().orElseThrow()))
+            .orElse(null);
+    if (shortFile != null) {
+      exchange.recordBytes(shortFile.size());
+      return checked.withEntity(entity.getContentType(), shortFile);
     }
     return checked.withEntity(download(request, checked));
   }

@@ -79,10 +79,15 @@ public final class Ranges {
       return HttpEntities.create(
           entity.getContentType(), strict.getData().slice((int) range.start(), (int) range.end()));
     }
-    FileBody file = response.getAttribute(FileBody.KEY).orElse(null);
+    Optional<FileBody> file = FileBody.of(response);
+    Optional<ByteString> bytes = file.flatMap(it -> it.readShort(range.start(), range.end()));
+    if (bytes.isPresent()) {
+      return HttpEntities.create(entity.getContentType(), bytes.get());
+    }
     Source<ByteString, ?> part =
-        file != null && file.entity().equals(entity)
-            ? file.read(range.start(), range.end())
+        file.isPresent()
+            ? file.get()
+                .read(range.start(), range.end())
                 .via(new RangeSlice(range, range.start(), length))
             : entity.getDataBytes().via(new RangeSlice(range, offset, length));
     return HttpEntities.create(entity.getContentType(), range.size(), part);

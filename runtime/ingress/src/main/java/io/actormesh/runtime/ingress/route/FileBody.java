@@ -10,6 +10,7 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.ResponseEntity;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -36,6 +37,27 @@ public record FileBody(FileChannel channel, ResponseEntity entity) {
             : HttpEntities.create(type, size, read(channel, 0, size)));
   }
 
+  /**
+   * Reads a part that fits into one chunk, which costs a fraction of a stream. Blocks.
+   *
+   * @return empty if the part is larger, or if the file has become shorter
+   */
+  public Optional<ByteString> readShort(long start, long end) {
+    if (end - start > CHUNK_BYTES) {
+      return Optional.empty();
+    }
+    try {
+      return readChunk(channel, start, end).filter(chunk -> chunk.size() == end - start);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the file that a response's entity reads, if any. */
+  public static Optional<FileBody> of(HttpResponse response) {
+    return response.getAttribute(KEY).filter(file -> file.entity.equals(response.entity()));
+  }
+
   /** Returns the bytes from {@code start} until before {@code end}. */
   public Source<ByteString, NotUsed> read(long start, long end) {
     return read(channel, start, end);
@@ -45,14 +67,20 @@ public record FileBody(FileChannel channel, ResponseEntity entity) {
     return Source.unfoldResource(
         () -> new AtomicLong(start),
         position -> {
-          var chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, end - position.get()));
-          int count = chunk.hasRemaining() ? channel.read(chunk, position.get()) : -1;
-          position.addAndGet(count);
-          return count < 0
-              ? Optional.empty()
-              : Optional.of(ByteString.fromArrayUnsafe(chunk.array(), 0, count));
+          Optional<ByteString> chunk = readChunk(channel, position.get(), end);
+          chunk.ifPresent(bytes -> position.addAndGet(bytes.size()));
+          return chunk;
         },
         position -> {});
+  }
+
+  private static Optional<ByteString> readChunk(FileChannel channel, long start, long end)
+      throws IOException {
+    var chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, end - start));
+    int count = chunk.hasRemaining() ? channel.read(chunk, start) : -1;
+    return count < 0
+        ? Optional.empty()
+        : Optional.of(ByteString.fromArrayUnsafe(chunk.array(), 0, count));
   }
 
   /** Closes a file that was opened for reading. */
