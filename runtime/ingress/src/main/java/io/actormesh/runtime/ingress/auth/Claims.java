@@ -2,10 +2,10 @@ package io.actormesh.runtime.ingress.auth;
 
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the claims of a token in the forms that common issuers use. */
@@ -50,7 +50,7 @@ final class Claims {
       return null;
     }
     Object claim = find(claims, path);
-    Set<String> names = new TreeSet<>();
+    Set<String> names = new HashSet<>();
     if (claim instanceof String text && (path.equals("scope") || path.equals("scp"))) {
       names.addAll(Arrays.asList(text.strip().split("\\s+", -1)));
     } else if (isScalar(claim)) {
@@ -70,8 +70,16 @@ final class Claims {
     }
     names.remove("");
     // Such a name cannot travel with a call, and dropping it would defeat a deny rule.
-    boolean usable = names.stream().flatMapToInt(String::chars).noneMatch(Character::isISOControl);
-    return usable ? names : null;
+    return names.stream().anyMatch(Claims::hasControlCharacter) ? null : names;
+  }
+
+  private static boolean hasControlCharacter(String name) {
+    for (int i = 0; i < name.length(); i++) {
+      if (Character.isISOControl(name.charAt(i))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.text.ParseException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.BitSet;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,8 +39,10 @@ final class JwtVerifier {
   private static final Logger LOG = LoggerFactory.getLogger(JwtVerifier.class);
   private static final int MAX_LOGGED_LENGTH = 256;
 
-  /** The characters of a token. Nimbus would skip all others. */
-  private static final Pattern BASE64_PARTS = Pattern.compile("[\\w.=+/-]*");
+  private static final BitSet BASE64_PARTS =
+      IntStream.range(0, 128)
+          .filter(c -> Character.isLetterOrDigit(c) || "_.=+/-".indexOf(c) >= 0)
+          .collect(BitSet::new, BitSet::set, BitSet::or);
 
   /** The largest time in a claim. Nimbus converts it to milliseconds without checking the range. */
   private static final double MAX_SECONDS = 1e15;
@@ -121,7 +124,7 @@ final class JwtVerifier {
   }
 
   private AuthenticationResult checkUncached(String text, Executor executor) {
-    if (!BASE64_PARTS.matcher(text).matches()) {
+    if (!hasOnlyBase64Parts(text)) {
       return AuthenticationResult.rejected(CredentialRejection.MALFORMED);
     }
     SignedJWT token;
@@ -154,6 +157,16 @@ final class JwtVerifier {
       }
     }
     return AuthenticationResult.rejected(wrongIssuer(claimed));
+  }
+
+  /** Checks the characters of a token, because Nimbus would skip all others. */
+  private static boolean hasOnlyBase64Parts(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (!BASE64_PARTS.get(text.charAt(i))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private CredentialRejection wrongIssuer(@Nullable String claimed) {
@@ -217,14 +230,16 @@ final class JwtVerifier {
       return AuthenticationResult.rejected(CredentialRejection.SIGNATURE);
     }
     try {
-      if (hasOverflowingTime(token)) {
+      Map<String, Object> json = token.getPayload().toJSONObject();
+      if (json == null || hasOverflowingTime(json)) {
         return AuthenticationResult.rejected(CredentialRejection.MALFORMED);
       }
-      CredentialRejection rejection = validateType(token.getHeader(), token.getJWTClaimsSet());
+      JWTClaimsSet claims = JWTClaimsSet.parse(json);
+      CredentialRejection rejection = validateType(token.getHeader(), claims);
       AuthenticationResult result =
           rejection != null
               ? AuthenticationResult.rejected(rejection)
-              : authenticate(keys.issuer(), token.getJWTClaimsSet());
+              : authenticate(keys.issuer(), claims);
       if (result instanceof AuthenticationResult.Identified accepted) {
         cache.add(token, accepted, keys, keySet);
       }
@@ -234,8 +249,7 @@ final class JwtVerifier {
     }
   }
 
-  private static boolean hasOverflowingTime(SignedJWT token) {
-    Map<String, Object> claims = token.getPayload().toJSONObject();
+  private static boolean hasOverflowingTime(Map<String, Object> claims) {
     return Stream.of("exp", "nbf")
         .anyMatch(
             name ->
