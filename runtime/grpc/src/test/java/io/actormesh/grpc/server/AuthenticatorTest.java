@@ -181,6 +181,10 @@ class AuthenticatorTest {
   @Tag("full")
   @Test
   void stuckAuthenticatorAdmitsNobodyAndDelaysNobodyElse(MeshCluster mesh) throws Exception {
+    // After many short calls, the authenticator runs on the event loop's thread.
+    for (int i = 0; i < 300; i++) {
+      assertThat(ask(mesh, "Cookie", "bob").statusCode()).isEqualTo(200);
+    }
     var stuck =
         Stream.of("hangs", "blocks")
             .map(

@@ -13,8 +13,7 @@ import java.util.concurrent.CompletionStage;
 public interface HttpAuthenticator {
 
   /**
-   * Identifies the caller of a request. This method runs concurrently on a dedicated pool of 32
-   * threads.
+   * Identifies the caller of a request. This method runs concurrently, and may block.
    *
    * <p>A {@link SecurityException}, thrown or as the stage's failure, rejects the request with 401.
    * Any other failure, or no result within 5 seconds, rejects it with 503.

@@ -9,6 +9,7 @@ import io.actormesh.runtime.ingress.HttpCaller;
 import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
 import io.actormesh.runtime.ingress.auth.AuthenticationResult;
 import io.actormesh.runtime.ingress.auth.CredentialRejection;
+import io.actormesh.runtime.link.InlineLane;
 import io.actormesh.runtime.time.LogThrottle;
 import io.actormesh.runtime.time.Threads;
 import io.actormesh.runtime.time.Timers;
@@ -19,13 +20,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 
 /**
- * Runs the application's authenticator on its own threads and with a timeout, so that it cannot
- * stall an event loop. Thread-safe.
+ * Runs the application's authenticator on its own threads and with a timeout. While its calls are
+ * short, they run in an {@link InlineLane}, as those of a service do. Thread-safe.
  */
 final class ApplicationAuthenticator {
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(ApplicationAuthenticator.class);
@@ -36,9 +38,11 @@ final class ApplicationAuthenticator {
   private final LogThrottle failureLog;
 
   /** The threads, which end when they are idle. Only requests that are in flight wait for one. */
-  private final Bulkheads pool =
-      new Bulkheads(
-          Executors.newCachedThreadPool(Threads.daemonFactory("actormesh-authenticator")));
+  private final Executor threads =
+      Executors.newCachedThreadPool(Threads.daemonFactory("actormesh-authenticator"));
+
+  private final InlineLane lane = new InlineLane();
+  private final Bulkheads pool = new Bulkheads(task -> lane.execute(task, threads));
 
   ApplicationAuthenticator(
       Function<HttpHeaders, CompletionStage<Optional<HttpCaller>>> function, Timers timers) {
