@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes values of one shape for persistent storage, so that later releases can read them. Uses
@@ -23,6 +24,9 @@ public final class StoredCodec {
 
   /** The result of {@link #copier}, which most codecs never need. */
   private final AtomicReference<Optional<UnaryOperator<Object>>> copier = new AtomicReference<>();
+
+  /** The writer of {@link #toJson}, which is created by reflection on first use. */
+  private volatile @Nullable JacksonValue json;
 
   /** Creates a codec for values of the given shape. */
   public StoredCodec(Shape shape) {
@@ -135,7 +139,11 @@ public final class StoredCodec {
    * @throws CodecException if the value cannot be encoded
    */
   public String toJson(Object stored) {
-    byte[] json = JsonMessages.write(new JsonValues(JsonTarget.DIAGNOSTIC).of(shape), stored);
-    return new String(json, StandardCharsets.UTF_8);
+    JacksonValue writer = json;
+    if (writer == null) {
+      writer = new JsonValues(JsonTarget.DIAGNOSTIC).of(shape);
+      json = writer;
+    }
+    return new String(JsonMessages.write(writer, stored), StandardCharsets.UTF_8);
   }
 }

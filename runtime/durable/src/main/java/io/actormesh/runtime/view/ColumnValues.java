@@ -113,9 +113,11 @@ final class ColumnValues {
   }
 
   private static String json(String json) {
-    return JSON_ESCAPE
-        .matcher(json)
-        .replaceAll(escape -> escape.group(1) == null ? "$0" : REPLACEMENT);
+    return json.indexOf('\\') < 0
+        ? json
+        : JSON_ESCAPE
+            .matcher(json)
+            .replaceAll(escape -> escape.group(1) == null ? "$0" : REPLACEMENT);
   }
 
   private static BigDecimal decimal(Object value) {
