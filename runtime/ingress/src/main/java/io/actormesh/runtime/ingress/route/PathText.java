@@ -3,9 +3,6 @@ package io.actormesh.runtime.ingress.route;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,7 +15,7 @@ import java.util.Map;
  */
 public final class PathText {
 
-  // Pekko's decoder substitutes this character for bytes that are not valid UTF-8.
+  // A decoder substitutes this character for bytes that are not valid UTF-8.
   private static final char REPLACEMENT = '\uFFFD';
 
   private PathText() {}
@@ -65,26 +62,21 @@ public final class PathText {
     if (isPlain(raw)) {
       return plusIsSpace ? raw.replace('+', ' ') : raw;
     }
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(raw.length());
-    for (int i = 0; i < raw.length(); i++) {
-      char c = raw.charAt(i);
-      if (c == '%') {
-        bytes.write(octet(raw, i, uriPart));
+    // A character that is not encoded stands for its UTF-8 bytes. Decoding only shortens the text.
+    byte[] bytes = raw.getBytes(StandardCharsets.UTF_8);
+    int length = 0;
+    for (int i = 0; i < bytes.length; i++) {
+      byte next = bytes[i];
+      if (next == '%') {
+        next = octet(bytes, i, uriPart);
         i += 2;
-      } else if (c == '+' && plusIsSpace) {
-        bytes.write(' ');
-      } else {
-        bytes.writeBytes(String.valueOf(c).getBytes(StandardCharsets.UTF_8));
+      } else if (next == '+' && plusIsSpace) {
+        next = ' ';
       }
+      bytes[length++] = next;
     }
-    try {
-      return StandardCharsets.UTF_8
-          .newDecoder()
-          .decode(ByteBuffer.wrap(bytes.toByteArray()))
-          .toString();
-    } catch (CharacterCodingException e) {
-      throw notUtf8(uriPart);
-    }
+    // The validation rejects the character that replaces invalid UTF-8.
+    return new String(bytes, 0, length, StandardCharsets.UTF_8);
   }
 
   /**
@@ -101,16 +93,16 @@ public final class PathText {
     return true;
   }
 
-  private static int octet(String raw, int index, String uriPart) {
-    int high = index + 2 < raw.length() ? Character.digit(raw.charAt(index + 1), 16) : -1;
-    int low = index + 2 < raw.length() ? Character.digit(raw.charAt(index + 2), 16) : -1;
+  private static byte octet(byte[] raw, int index, String uriPart) {
+    int high = index + 2 < raw.length ? Character.digit(raw[index + 1], 16) : -1;
+    int low = index + 2 < raw.length ? Character.digit(raw[index + 2], 16) : -1;
     if (high < 0 || low < 0) {
       throw invalid(
           "Invalid percent-encoding in the "
               + uriPart
               + ": '%' must be followed by two hexadecimal digits.");
     }
-    return high << 4 | low;
+    return (byte) (high << 4 | low);
   }
 
   private static String validate(String text, String uriPart) {
