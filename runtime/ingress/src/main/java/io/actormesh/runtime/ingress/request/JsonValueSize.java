@@ -27,27 +27,40 @@ final class JsonValueSize {
     // A VarHandle would be many times slower until the optimizing compiler has run.
     ByteBuffer words = ByteBuffer.wrap(json).order(ByteOrder.LITTLE_ENDIAN);
     int i = 0;
-    for (; i <= json.length - Long.BYTES; i += Long.BYTES) {
-      long word = words.getLong(i);
-      if (escaped || find(word, '\\') != 0) {
-        addBytes(json, i, i + Long.BYTES);
-      } else {
-        addWord(word);
-      }
+    while (i <= json.length - Long.BYTES) {
+      i = escaped ? i : addWords(words, i);
+      int end = Math.min(json.length, i + Long.BYTES);
+      addBytes(json, i, end);
+      i = end;
     }
     addBytes(json, i, json.length);
     return bytes;
   }
 
-  /** Adds eight bytes without an escape. It has no branch that depends on their order. */
-  private void addWord(long word) {
-    // The product counts the quotes up to each byte, so its lowest bit is set inside a string.
-    long quoted = (find(word, '"') + (inString ? 1 : 0)) * ONES;
-    inString = ((quoted >>> 56) & 1) != 0;
-    // The bit 0x20 is the only difference between the two opening brackets.
-    bytes +=
-        (long) BYTES_PER_VALUE * Long.bitCount(find(word, ',') & ~quoted)
-            + (long) BYTES_PER_CONTAINER * Long.bitCount(find(word | (0x20 * ONES), '{') & ~quoted);
+  /**
+   * Adds the words up to the next one with an escape, and returns its position. The loop writes no
+   * field, and has no branch that depends on the order of the characters.
+   */
+  private int addWords(ByteBuffer words, int from) {
+    long open = inString ? 1 : 0;
+    long values = 0;
+    long containers = 0;
+    int i = from;
+    for (; i <= words.limit() - Long.BYTES; i += Long.BYTES) {
+      long word = words.getLong(i);
+      if (find(word, '\\') != 0) {
+        break;
+      }
+      // The product counts the quotes up to each byte, so its lowest bit is set inside a string.
+      long quoted = (find(word, '"') * ONES) ^ -open;
+      open = (quoted >>> 56) & 1;
+      values += Long.bitCount(find(word, ',') & ~quoted);
+      // The bit 0x20 is the only difference between the two opening brackets.
+      containers += Long.bitCount(find(word | (0x20 * ONES), '{') & ~quoted);
+    }
+    inString = open != 0;
+    bytes += BYTES_PER_VALUE * values + BYTES_PER_CONTAINER * containers;
+    return i;
   }
 
   /** Returns a word with 1 in each byte that equals the character, and 0 in the others. */
