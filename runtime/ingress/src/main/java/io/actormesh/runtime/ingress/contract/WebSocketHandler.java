@@ -204,12 +204,15 @@ final class WebSocketHandler {
   private static Source<Object, NotUsed> elements(
       CompletableFuture<SinkQueueWithCancel<Object>> queue) {
     return Source.unfoldResourceAsync(
-        () -> queue,
-        SinkQueueWithCancel::pull,
-        materialized -> {
-          materialized.cancel();
-          return CompletableFuture.completedFuture(Done.done());
-        });
+            () -> queue,
+            SinkQueueWithCancel::pull,
+            materialized -> {
+              materialized.cancel();
+              return CompletableFuture.completedFuture(Done.done());
+            })
+        // Nothing here blocks, so each element need not pass through Pekko's default for resources,
+        // the blocking dispatcher.
+        .withAttributes(Attributes.none());
   }
 
   /** Returns a sink that materializes the queue, which buffers one element at a time. */
