@@ -1,5 +1,6 @@
 package io.actormesh.router;
 
+import java.util.Collection;
 import java.util.function.Predicate;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,14 @@ public interface RoutedCall {
   }
 
   /**
+   * Returns all names for which {@link #header} may have a value, in lower case, or null if they
+   * are unknown. This method allocates.
+   */
+  default @Nullable Collection<String> headerNames() {
+    return null;
+  }
+
+  /**
    * Returns the value of a message field, such as a string, number, boolean or enum constant.
    * Returns null if the value is absent or the operation has no such field.
    *
@@ -88,8 +97,8 @@ public interface RoutedCall {
   }
 
   /**
-   * Returns the node's own predicate behind {@link #from}, whose results never change and may be
-   * cached, or null if the call comes from another node.
+   * Returns the predicate behind {@link #from}, or null if there is none. Its results never change,
+   * and are the same as those of an equal predicate, so they may be cached.
    */
   default @Nullable Predicate<String> fixedGroups() {
     return null;

@@ -3,6 +3,7 @@ package io.actormesh.router.traffic;
 import io.actormesh.router.CallAttribute;
 import io.actormesh.router.RoutedCall;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -29,14 +31,28 @@ public final class CallMatchIndex {
   /** The result of a search that finds no further candidate. */
   public static final int END = Integer.MAX_VALUE;
 
-  /** The ascending positions of the rules that accept each value of an attribute. */
-  private record Column(CallAttribute attribute, Map<String, List<Integer>> positions) {}
+  /** The number of tested headers above which a search starts from the headers of the call. */
+  private static final int FEW_HEADERS = 8;
+
+  private static final int MAX_NODE_INDEXES = 1024;
+
+  /** The ascending positions of the rules that accept each value of an attribute, or any value. */
+  private record Column(CallAttribute attribute, Map<String, List<Integer>> positions) {
+    int first(RoutedCall call, int from) {
+      String value = CallMatch.stringValue(attribute.of(call));
+      int exact = CallMatchIndex.first(positions.get(value), from);
+      return value.isEmpty()
+          ? exact
+          : Math.min(exact, CallMatchIndex.first(positions.get(CallMatch.PRESENT), from));
+    }
+
+    boolean requiresHeader() {
+      return attribute.kind() == CallAttribute.Kind.HEADER && !positions.containsKey("");
+    }
+  }
 
   /** A condition that lists its values. Without an attribute, it concerns the ingress route. */
   private record Condition(Optional<CallAttribute> attribute, Set<String> values) {}
-
-  /** The index of the rules that accept a node with the given groups. */
-  private record NodeIndex(Predicate<String> groups, CallMatchIndex index) {}
 
   private record Rule(int position, List<Condition> conditions, Set<String> groups) {
     boolean accepts(Predicate<String> node) {
@@ -46,10 +62,15 @@ public final class CallMatchIndex {
 
   private final List<Rule> rules;
   private final boolean dependsOnGroups;
-  private volatile @Nullable NodeIndex ofNode;
+
+  /** The indexes of the rules that accept the groups of each calling node. */
+  private final Map<Predicate<String>, CallMatchIndex> byNode = new ConcurrentHashMap<>();
+
   private final List<Integer> unindexed = new ArrayList<>();
   private final Map<String, List<Integer>> byRoute = new HashMap<>();
-  private final Column[] columns;
+  private final Map<String, Column> byHeader = new HashMap<>();
+  private final Column[] headerColumns;
+  private final Column[] otherColumns;
 
   /**
    * Indexes each rule by the condition that the fewest other rules share.
@@ -77,7 +98,9 @@ public final class CallMatchIndex {
       }
       Condition rarest =
           Collections.min(
-              rule.conditions(), Comparator.comparingInt(each -> uses.getOrDefault(each, 0)));
+              rule.conditions(),
+              Comparator.<Condition>comparingInt(each -> uses.getOrDefault(each, 0))
+                  .thenComparing(each -> each.values().contains(CallMatch.PRESENT)));
       Map<String, List<Integer>> positions =
           rarest
               .attribute()
@@ -87,10 +110,18 @@ public final class CallMatchIndex {
         positions.computeIfAbsent(value, any -> new ArrayList<>(1)).add(rule.position());
       }
     }
-    columns =
-        byAttribute.entrySet().stream()
-            .map(entry -> new Column(entry.getKey(), entry.getValue()))
-            .toArray(Column[]::new);
+    List<Column> others = new ArrayList<>();
+    byAttribute.forEach(
+        (attribute, positions) -> {
+          Column column = new Column(attribute, positions);
+          if (column.requiresHeader()) {
+            byHeader.put(attribute.name(), column);
+          } else {
+            others.add(column);
+          }
+        });
+    headerColumns = byHeader.values().toArray(Column[]::new);
+    otherColumns = others.toArray(Column[]::new);
   }
 
   private static Rule rule(int position, CallMatch when, Set<String> routes) {
@@ -103,7 +134,7 @@ public final class CallMatchIndex {
             (attribute, values) ->
                 conditions.add(
                     new Condition(Optional.of(attribute), CallMatch.forms(attribute, values))));
-    conditions.removeIf(condition -> condition.values().contains(CallMatch.PRESENT));
+
     return new Rule(position, conditions, when.groups());
   }
 
@@ -119,29 +150,43 @@ public final class CallMatchIndex {
   }
 
   private CallMatchIndex forNode(Predicate<String> groups) {
-    NodeIndex current = ofNode;
-    if (current == null || !current.groups().equals(groups)) {
-      current =
-          new NodeIndex(
-              groups,
-              new CallMatchIndex(rules.stream().filter(rule -> rule.accepts(groups)).toList()));
-      ofNode = current;
+    CallMatchIndex index = byNode.get(groups);
+    if (index == null) {
+      if (byNode.size() >= MAX_NODE_INDEXES) {
+        byNode.clear();
+      }
+      index = new CallMatchIndex(rules.stream().filter(rule -> rule.accepts(groups)).toList());
+      byNode.put(groups, index);
     }
-    return current.index();
+    return index;
   }
 
   private int search(
       int from, RoutedCall call, @Nullable String route, List<String> operationRoutes) {
-    int next = first(unindexed, from);
-    for (Column column : columns) {
-      String value = CallMatch.stringValue(column.attribute().of(call));
-      next = Math.min(next, first(column.positions().get(value), from));
+    int next = Math.min(first(unindexed, from), first(otherColumns, call, from));
+    Collection<String> headers = headerColumns.length > FEW_HEADERS ? call.headerNames() : null;
+    if (headers == null) {
+      next = Math.min(next, first(headerColumns, call, from));
+    } else {
+      for (String name : headers) {
+        Column column = byHeader.get(name);
+        next = column == null ? next : Math.min(next, column.first(call, from));
+      }
     }
     if (!byRoute.isEmpty()) {
       next = Math.min(next, first(byRoute.get(route == null ? "" : route), from));
+      next = route == null ? next : Math.min(next, first(byRoute.get(CallMatch.PRESENT), from));
       for (int i = 0; i < operationRoutes.size(); i++) {
         next = Math.min(next, first(byRoute.get(operationRoutes.get(i)), from));
       }
+    }
+    return next;
+  }
+
+  private static int first(Column[] columns, RoutedCall call, int from) {
+    int next = END;
+    for (Column column : columns) {
+      next = Math.min(next, column.first(call, from));
     }
     return next;
   }

@@ -47,7 +47,7 @@ class CallMatchIndexTest {
       @Nullable String route,
       List<String> routes,
       @Override @Nullable Predicate<String> fixedGroups)
-      implements RoutedCall {
+      implements FirstAttempt {
     @Override
     public boolean from(String group) {
       return fixedGroups == null ? group.equals("b") : fixedGroups.test(group);
@@ -62,19 +62,35 @@ class CallMatchIndexTest {
     public @Nullable Object argument(String path) {
       return id;
     }
+  }
+
+  private record HeaderCall(Map<String, String> headers, List<String> read)
+      implements FirstAttempt {
+    @Override
+    public @Nullable String header(String name) {
+      read.add(name);
+      return headers.get(name);
+    }
 
     @Override
-    public long nowNanos() {
+    public Set<String> headerNames() {
+      return headers.keySet();
+    }
+  }
+
+  private interface FirstAttempt extends RoutedCall {
+    @Override
+    default long nowNanos() {
       return 0;
     }
 
     @Override
-    public boolean tried(Endpoint endpoint) {
+    default boolean tried(Endpoint endpoint) {
       return false;
     }
 
     @Override
-    public long key() {
+    default long key() {
       return 0;
     }
   }
@@ -153,6 +169,50 @@ class CallMatchIndexTest {
 
     assertThat(candidates(index, new Call("ann", "t500", null, "GET /7", List.of(), null)))
         .containsExactly(15, 1000);
+  }
+
+  @Test
+  void readsNoHeaderThatTheCallLacks() {
+    List<CallMatch> rules = new ArrayList<>();
+    for (int i = 0; i < 1000; i++) {
+      rules.add(new CallMatch(Map.of(attribute("header:h" + i), Set.of(i % 2 == 0 ? "*" : "on"))));
+    }
+    rules.add(new CallMatch(Map.of(attribute("header:absent"), Set.of(""))));
+    var list = new RuleList<>(rules, rule -> rule);
+    List<String> read = new ArrayList<>();
+
+    assertThat(list.firstMatch(new HeaderCall(Map.of("h700", "x", "h3", "off"), read)))
+        .isSameAs(rules.get(700));
+    assertThat(list.firstMatch(new HeaderCall(Map.of("h700", "", "h3", "on"), read)))
+        .isSameAs(rules.get(3));
+    assertThat(list.firstMatch(new HeaderCall(Map.of("other", "on"), read)))
+        .isSameAs(rules.get(1000));
+    assertThat(read).containsOnly("h700", "h3", "absent");
+  }
+
+  @Test
+  void alternatingNodesKeepTheirIndexes() {
+    List<CallMatch> rules =
+        IntStream.range(0, 1000)
+            .mapToObj(i -> new CallMatch(Map.of(), Set.of("zone:" + i)))
+            .toList();
+    var index = new CallMatchIndex(rules, rule -> rule, rule -> Set.of());
+    List<String> tested = new ArrayList<>();
+    List<Call> calls = new ArrayList<>();
+    for (String zone : List.of("zone:5", "zone:900")) {
+      calls.add(
+          new Call(
+              null, null, null, null, List.of(), group -> tested.add(group) && group.equals(zone)));
+    }
+    assertThat(calls)
+        .map(call -> candidates(index, call))
+        .containsExactly(List.of(5), List.of(900));
+    tested.clear();
+
+    assertThat(calls)
+        .map(call -> candidates(index, call))
+        .containsExactly(List.of(5), List.of(900));
+    assertThat(tested).isEmpty();
   }
 
   @Test

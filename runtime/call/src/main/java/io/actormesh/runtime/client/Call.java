@@ -25,6 +25,7 @@ import io.actormesh.throttle.share.SharedLimit;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import java.util.function.Predicate;
@@ -410,6 +411,13 @@ public final class Call<C> implements LimitedCall, Work, Claimant {
   public @Nullable String header(String name) {
     String value = baggage.forRule(name);
     return value == null ? target.protocol().header(this, name) : value;
+  }
+
+  @Override
+  public Collection<String> headerNames() {
+    List<String> names = baggage.namesForRules();
+    target.protocol().addHeaderNames(this, names);
+    return names;
   }
 
   @Override

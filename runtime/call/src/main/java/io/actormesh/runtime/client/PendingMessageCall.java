@@ -3,6 +3,7 @@ package io.actormesh.runtime.client;
 import io.actormesh.router.Endpoint;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.limit.LimitedCall;
+import java.util.Collection;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,11 @@ record PendingMessageCall(
   @Override
   public @Nullable String header(String name) {
     return options.baggage().forRule(name);
+  }
+
+  @Override
+  public Collection<String> headerNames() {
+    return options.baggage().namesForRules();
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.actormesh.runtime.codec.DiagnosticJson;
 import io.actormesh.runtime.failure.FailureCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import java.util.Collection;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,9 @@ public interface TargetProtocol {
 
   /** Returns a header of the request itself, or null if it has none with that name. */
   @Nullable String header(Call<?> call, String name);
+
+  /** Adds the names for which {@link #header} may have a value, in lower case. */
+  default void addHeaderNames(Call<?> call, Collection<String> names) {}
 
   /** Returns the reason why the calling node denies the call, or null if it does not. */
   @Nullable String denial(Call<?> call);

@@ -1,8 +1,10 @@
 package io.actormesh.runtime.call;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -114,6 +116,20 @@ public final class Baggage {
     }
     RuleHeader header = ruleHeader(name);
     return header == null ? null : header.value();
+  }
+
+  /**
+   * Returns the names for which {@link #forRule} has a value, as a mutable list.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public List<String> namesForRules() {
+    List<String> names = new ArrayList<>(ruleHeaders.keySet());
+    for (int i = 0; i < entries.length; i += 2) {
+      names.add(entries[i]);
+    }
+    return names;
   }
 
   /** Returns whether this baggage has neither entries nor headers for rules. */

@@ -5,6 +5,8 @@ import io.actormesh.membership.NodeId;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.router.traffic.Groups;
 import io.actormesh.runtime.link.CallingNode;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -28,14 +30,30 @@ final class CallerGroupLookup implements Function<CallingNode, Optional<Predicat
         .flatMap(
             current ->
                 current.registry().snapshot().entry(new NodeId(node.address(), node.incarnation())))
-        .map(entry -> group -> contains(group, entry.node()));
+        .map(entry -> new Memberships(groups.get(), entry.node()));
   }
 
-  private boolean contains(String group, NodeDescriptor node) {
-    return groups
-        .get()
-        .find(group)
-        .filter(selector -> selector.matches(node.zone(), node.version(), node.labels()))
-        .isPresent();
+  /**
+   * The groups of a node under one policy. Nodes that no group can tell apart have equal values,
+   * and a comparison does not visit the groups.
+   */
+  private record Memberships(Groups groups, String zone, String version, Map<String, String> labels)
+      implements Predicate<String> {
+    Memberships(Groups groups, NodeDescriptor node) {
+      this(groups, node.zone(), node.version(), node.labels());
+    }
+
+    @Override
+    public boolean test(String group) {
+      return groups
+          .find(group)
+          .filter(selector -> selector.matches(zone, version, labels))
+          .isPresent();
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(zone, version, labels);
+    }
   }
 }

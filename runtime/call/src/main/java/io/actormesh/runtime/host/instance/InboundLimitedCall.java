@@ -5,10 +5,10 @@ import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.limit.LimitedCall;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.policy.CallLimit;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,33 +19,33 @@ final class InboundLimitedCall implements LimitedCall {
 
   private final InboundCall inbound;
   private final int flow;
-  private final Predicate<String> groups;
+  private final Supplier<Predicate<String>> groupLookup;
   private final List<CallLimit> limits;
   private final long admittedNanos;
 
   /**
-   * The group memberships of the calling node. They are cached because they are needed again to
-   * release the limits, and the node may have left the cluster by then.
+   * The groups of the calling node. They are kept because they are needed again to release the
+   * limits, and the node may have left the cluster by then.
    */
-  private @Nullable Map<String, Boolean> groupMemberships;
+  private @Nullable Predicate<String> groups;
 
   /**
    * Creates the view of an incoming call.
    *
    * @param flow a hash that identifies the caller to which the call is attributed
-   * @param groups tests whether the calling node belongs to a group
+   * @param groupLookup returns the {@linkplain #fixedGroups groups} of the calling node
    * @param limits the limits at the time of admission, which apply to this call until it completes
    *     even if the policy changes
    */
   InboundLimitedCall(
       InboundCall inbound,
       int flow,
-      Predicate<String> groups,
+      Supplier<Predicate<String>> groupLookup,
       List<CallLimit> limits,
       long nowNanos) {
     this.inbound = inbound;
     this.flow = flow;
-    this.groups = groups;
+    this.groupLookup = groupLookup;
     this.limits = limits;
     this.admittedNanos = nowNanos;
   }
@@ -105,12 +105,20 @@ final class InboundLimitedCall implements LimitedCall {
   }
 
   @Override
+  public Collection<String> headerNames() {
+    return inbound.values().baggage().namesForRules();
+  }
+
+  @Override
   public boolean from(String group) {
-    Map<String, Boolean> memberships = groupMemberships;
-    if (memberships == null) {
-      memberships = new HashMap<>();
-      groupMemberships = memberships;
+    return fixedGroups().test(group);
+  }
+
+  @Override
+  public Predicate<String> fixedGroups() {
+    if (groups == null) {
+      groups = groupLookup.get();
     }
-    return memberships.computeIfAbsent(group, groups::test);
+    return groups;
   }
 }

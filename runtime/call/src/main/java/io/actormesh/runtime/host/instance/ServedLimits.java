@@ -12,6 +12,7 @@ import io.actormesh.runtime.telemetry.LimitSnapshot;
 import io.actormesh.throttle.Decision.Refused;
 import io.actormesh.throttle.Limiter.Outcome;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,7 @@ public final class ServedLimits {
     InboundCall inbound = call.inbound();
     InboundLimitedCall limitedCall =
         new InboundLimitedCall(
-            inbound, call.flow(), group -> isCallerInGroup(inbound, group), limits, nowNanos);
+            inbound, call.flow(), () -> groupsOfCaller(inbound), limits, nowNanos);
     Refused refused = limiter.enter(limitedCall, limits, throttle.shadow());
     if (refused != null) {
       return RefusalMessages.limitExceeded(refused);
@@ -49,13 +50,9 @@ public final class ServedLimits {
     return null;
   }
 
-  private boolean isCallerInGroup(InboundCall call, String group) {
+  private Predicate<String> groupsOfCaller(InboundCall call) {
     CallingNode node = call.node();
-    return access
-        .groups()
-        .apply(node == null ? access.self() : node)
-        .map(groups -> groups.test(group))
-        .orElse(false);
+    return access.groups().apply(node == null ? access.self() : node).orElse(group -> false);
   }
 
   /**

@@ -3,6 +3,8 @@ package io.actormesh.runtime.external.call;
 import io.actormesh.runtime.external.http.StreamedBody;
 import io.actormesh.runtime.external.http.UpstreamResponse;
 import io.netty.handler.codec.http.HttpHeaders;
+import java.util.Collection;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,10 @@ public final class ExternalExchange {
   /** Returns the request's own header for traffic rules, which never see the mesh's headers. */
   @Nullable String header(String name) {
     return name.startsWith("mesh-") ? null : request.http().headers().get(name);
+  }
+
+  void addHeaderNames(Collection<String> names) {
+    request.http().headers().forEach(header -> names.add(header.getKey().toLowerCase(Locale.ROOT)));
   }
 
   /** Returns the streamed body, wrapped so that this exchange notices its subscription. */

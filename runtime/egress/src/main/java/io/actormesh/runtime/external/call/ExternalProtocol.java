@@ -18,6 +18,7 @@ import io.actormesh.runtime.limit.HttpResource;
 import io.actormesh.runtime.link.Refusal;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +70,11 @@ record ExternalProtocol(ExternalDestination.Discovery discovery, OperationAccess
   @Override
   public @Nullable String header(Call<?> call, String name) {
     return exchangeOf(call).header(name);
+  }
+
+  @Override
+  public void addHeaderNames(Call<?> call, Collection<String> names) {
+    exchangeOf(call).addHeaderNames(names);
   }
 
   /** Applies the access rules, because the service has no host that could apply them. */
