@@ -123,7 +123,8 @@ final class DeliveryScheduler {
       }
       state = keys.add(first.key(), partition);
       boolean held = lanes.hold(state);
-      state.expect(first.sequenceNumber(), !held && contiguous && scans.isClean(partition));
+      boolean unseen = scans.isClean(partition) && scans.isAfterAllReads(partition, first.time());
+      state.expect(first.sequenceNumber(), !held && contiguous && unseen);
     }
     if (!state.onCommitted(events, tenures.current(state.partition))) {
       overflows += events.size();
@@ -233,6 +234,7 @@ final class DeliveryScheduler {
   void onRead(Task.Read read, List<StoredEvent> page) {
     KeyState state = deliveries.endRead(read);
     if (state.endTask()) {
+      page.forEach(event -> scans.onRead(state.partition, event.time()));
       deliveries.onRead(state, read, page);
     }
     keys.advance(state);

@@ -1,5 +1,6 @@
 package io.actormesh.runtime.events.delivery;
 
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Queue;
@@ -38,6 +39,9 @@ final class PartitionScans {
 
     /** Whether a key was left behind since the start of the scan. */
     boolean leftBehind;
+
+    /** The latest time of an event that was read from the database. */
+    Instant latestRead = Instant.MIN;
 
     long due;
     long notBefore;
@@ -96,6 +100,20 @@ final class PartitionScans {
 
   boolean isClean(int partition) {
     return partitions[partition].clean;
+  }
+
+  void onRead(int partition, Instant eventTime) {
+    if (isAfterAllReads(partition, eventTime)) {
+      partitions[partition].latestRead = eventTime;
+    }
+  }
+
+  /**
+   * Returns whether no scan can have found an event of the given time. The report of a commit can
+   * arrive after a scan's event has been delivered and acknowledged.
+   */
+  boolean isAfterAllReads(int partition, Instant eventTime) {
+    return eventTime.isAfter(partitions[partition].latestRead);
   }
 
   boolean areAllClean() {

@@ -54,6 +54,18 @@ class DeliverySchedulerTest {
   }
 
   @Test
+  void commitThatIsReportedAfterTheSweepHasDeliveredItIsNotRepeated() {
+    SimulatedNode node = node(SETTINGS);
+    node.commit("ann", 1, false);
+    node.runUntil(() -> node.handled("ann") == 1 && node.scheduler.isQuiet(), HOUR);
+
+    node.scheduler.onCommitted(node.database.range("ann", 1, 1), true);
+    node.runFor(1000);
+
+    assertThat(node.attempts).isOne();
+  }
+
+  @Test
   void schedulerIsQuietOnlyWithoutUnacknowledgedEventsAndUnscannedPartitions() {
     SimulatedNode node = node(SETTINGS);
     assertThat(node.scheduler.isQuiet()).isTrue();
