@@ -62,8 +62,6 @@ public final class BroadcastRows {
       meshListeners.send(() -> Sockets.get("/board", "Accept: " + SSE));
       peerListeners.send(() -> Sockets.get("/board", "Accept: " + SSE));
       Backends.await("all listeners", () -> streams.get() + channels.size() == 2 * clients);
-      // A stream subscribes shortly after its materialization, and has no signal for that.
-      Thread.sleep(300);
       suite.compare(
           name,
           Driver.LOAD_GENERATOR,
