@@ -10,25 +10,22 @@ final class LogContext {
 
   /** Replaces the entries of one context with those of another, and leaves all others alone. */
   static void replace(@Nullable CallContext old, @Nullable CallContext next) {
-    if (old != null) {
-      MDC.remove("service");
-      MDC.remove("operation");
-      if (old.requestId() != null) {
-        MDC.remove("requestId");
-      }
-      if (old.trace() != null) {
-        MDC.remove("traceId");
-      }
-    }
     if (next != null) {
       MDC.put("service", next.service());
       MDC.put("operation", next.operation());
-      if (next.requestId() != null) {
-        MDC.put("requestId", next.requestId());
-      }
-      if (next.trace() != null) {
-        MDC.put("traceId", next.trace().traceId());
-      }
+    } else if (old != null) {
+      MDC.remove("service");
+      MDC.remove("operation");
+    }
+    if (next != null && next.requestId() != null) {
+      MDC.put("requestId", next.requestId());
+    } else if (old != null && old.requestId() != null) {
+      MDC.remove("requestId");
+    }
+    if (next != null && next.trace() != null) {
+      MDC.put("traceId", next.trace().traceId());
+    } else if (old != null && old.trace() != null) {
+      MDC.remove("traceId");
     }
   }
 }
