@@ -60,8 +60,7 @@ public enum Contender {
         "-Dactormesh.node.version=1.0.0",
         "-Dactormesh.node.name=n" + ports.get(0),
         "-Dactormesh.cluster.host=" + Replicas.HOST,
-        // The Spring twin has no TLS either.
-        "-Dactormesh.cluster.encrypted-network=on",
+        "-Dactormesh.cluster.secret=" + "6b1d0c7e9f3a45d2".repeat(4),
         "-Dactormesh.cluster.arbiter=postgresql",
         "-Dactormesh.policies.directory=" + directory.resolve("policies-" + ports.get(0)),
         "-Dactormesh.admin.tls=off",
