@@ -49,7 +49,7 @@ public enum CredentialRejection {
   /** The token only refers to its roles or scopes, or lists them in an unknown form. */
   UNKNOWN_ROLES(
       "unknown-roles",
-      "The token does not list the caller's roles or scopes by name. The user may have too many groups."),
+      "The token does not list the caller's roles or scopes by name. The user may have too many groups, or a name may contain a control character."),
   /** The token's key is unknown, and the key set could not be refreshed in time. */
   KEYS_UNAVAILABLE("keys-unavailable", "The issuer's signing keys (JWKS) are unavailable."),
   /** The application's authenticator has rejected the credentials. */

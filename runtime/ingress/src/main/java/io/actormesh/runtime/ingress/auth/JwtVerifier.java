@@ -311,7 +311,7 @@ final class JwtVerifier {
     if (names == null && unknownRolesLog.isDue(ticker.nowNanos())) {
       LOG.warn(
           "Rejected a token, because its claim '{}' is only referred to (_claim_names or hasgroups)"
-              + " or is unusable (expected: a name, an array of names or an object). Configure the"
+              + " or is unusable (expected: a name, an array of names or an object, without control characters). Configure the"
               + " issuer to include the names, or check {}.roles-claim. For users with more than 200"
               + " groups in Entra ID, emit only the groups that are assigned to the application",
           path,

@@ -62,7 +62,7 @@ public final class PathText {
     if (isPlain(raw)) {
       return plusIsSpace ? raw.replace('+', ' ') : raw;
     }
-    // A character that is not encoded stands for its UTF-8 bytes. Decoding only shortens the text.
+    // The result is never longer than the input, so both can use the same array.
     byte[] bytes = raw.getBytes(StandardCharsets.UTF_8);
     int length = 0;
     for (int i = 0; i < bytes.length; i++) {
@@ -112,7 +112,10 @@ public final class PathText {
         throw notUtf8(uriPart);
       }
       if (Character.isISOControl(c)) {
-        throw invalid("The " + uriPart + " must not contain control characters.");
+        throw invalid(
+            "The "
+                + uriPart
+                + " must not contain control characters. Send such text in the request body.");
       }
     }
     return text;
@@ -122,7 +125,7 @@ public final class PathText {
     return invalid(
         "The "
             + uriPart
-            + " is not valid UTF-8. Percent-encode the UTF-8 bytes of each character.");
+            + " is not valid UTF-8, or contains the replacement character U+FFFD. Percent-encode the UTF-8 bytes of the original text.");
   }
 
   private static InvalidRequestException invalid(String detail) {
