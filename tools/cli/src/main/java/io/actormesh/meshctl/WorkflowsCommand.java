@@ -121,7 +121,7 @@ final class WorkflowsCommand implements Callable<Integer> {
                   "Omits the instances that have failed since 'failed' printed this revision.")
           Optional<String> revision) {
     if (all != lane.isEmpty()) {
-      throw new ParameterException(spec.commandLine(), "Specify either --lane or --all.");
+      throw usageError("Specify either --lane or --all.");
     }
     return execute(
         AdminRequest.of("POST", "workflows", required(workflow), "failed", "retry")
@@ -258,7 +258,7 @@ final class WorkflowsCommand implements Callable<Integer> {
   /** Rejects an empty condition, which an unset variable in a script would turn into none. */
   private String nonEmpty(String option, Optional<String> value) {
     if (value.filter(String::isEmpty).isPresent()) {
-      throw new ParameterException(spec.commandLine(), option + " must not be empty.");
+      throw usageError(option + " must not be empty.");
     }
     return value.orElse("");
   }
@@ -266,9 +266,15 @@ final class WorkflowsCommand implements Callable<Integer> {
   /** Rejects an empty path segment, which would select a different route. */
   private String required(String workflow) {
     if (workflow.isEmpty()) {
-      throw new ParameterException(spec.commandLine(), "<workflow> must not be empty.");
+      throw usageError("<workflow> must not be empty.");
     }
     return workflow;
+  }
+
+  /** Returns an error that is printed with the usage of the running subcommand. */
+  private ParameterException usageError(String message) {
+    return new ParameterException(
+        spec.commandLine().getParseResult().subcommand().commandSpec().commandLine(), message);
   }
 
   private int execute(AdminRequest request, Consumer<JsonNode> textPrinter) {
