@@ -97,8 +97,8 @@ public interface RoutedCall {
   }
 
   /**
-   * Returns the predicate behind {@link #from}, or null if there is none. Its results never change,
-   * and are the same as those of an equal predicate, so they may be cached.
+   * Returns the predicate behind {@link #from}, or null if there is none. Equal predicates always
+   * give the same results, so the results may be cached.
    */
   default @Nullable Predicate<String> fixedGroups() {
     return null;

@@ -397,7 +397,7 @@ public final class LeaseProtocol {
             && takeovers.proceed(now);
     boolean urgent =
         needsToken || needsEchoes || suspended || (wasPaused && isWaitingForResponses(now));
-    // A timer that fires early must not cost a second wake-up for the round.
+    // The round also starts if its timer fires slightly early, which saves a second wake-up.
     boolean isDue = now >= roundAt - Timers.MAX_BEAT_LEAD.toMillis();
     if (urgent || isNews || heartbeats.hasExtensionGrown() || isDue) {
       sendRound(urgent, now);

@@ -13,7 +13,7 @@ import java.time.ZoneOffset;
  */
 final class InstantText {
 
-  /** The longest text of the usual form, in which 0 stands for any digit. */
+  /** The pattern of the longest common instant. Each 0 matches any digit. */
   private static final String FORM = "0000-00-00T00:00:00.000000000Z";
 
   private static final int SECONDS_END = 19;

@@ -112,7 +112,7 @@ public record LaneRequest(
     return new LaneRequest(Action.OVERRUNS, "", null, "", "", 1, names);
   }
 
-  /** Returns a copy that applies only to what the caller has seen at the given revision. */
+  /** Returns a copy that is conditional on the given revision. */
   public LaneRequest ifRevision(String expected) {
     return new LaneRequest(action, lane, limits, expected, cursor, limit, List.of());
   }

@@ -203,9 +203,7 @@ public final class Cors {
     return false;
   }
 
-  /**
-   * Returns whether the wildcard stands for host labels, given that the rest of the origin matches.
-   */
+  /** Returns whether the part of the origin that the wildcard matches consists of host labels. */
   private static boolean matchesWildcard(String allowed, String origin) {
     int from = allowed.indexOf(ANY);
     int to = origin.length() - (allowed.length() - from - 1);

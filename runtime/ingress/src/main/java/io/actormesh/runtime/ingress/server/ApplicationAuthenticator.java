@@ -26,8 +26,8 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 
 /**
- * Runs the application's authenticator on its own threads and with a timeout. While its calls are
- * short, they run in an {@link InlineLane}, as those of a service do. Thread-safe.
+ * Runs the application's authenticator on its own threads and with a timeout. If its calls are
+ * short, an {@link InlineLane} runs them on the event loop instead. Thread-safe.
  */
 final class ApplicationAuthenticator {
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(ApplicationAuthenticator.class);
