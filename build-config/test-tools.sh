@@ -190,7 +190,7 @@ need_test_tools() {
   for tool in "$@"; do
     "need_$tool" && continue
     is_ci || continue
-    echo "Missing prerequisite: ${tool//_/ }. Provide it as docs/internals/testing.md describes, or unset CI to skip its tests." >&2
+    echo "Missing prerequisite: ${tool//_/ }. Provide it as tests/README.md describes, or unset CI to skip its tests." >&2
     exit 1
   done
 }

@@ -2,7 +2,7 @@
  * The lease protocol: a node works while a majority confirms it, and its work moves only after a
  * majority has revoked it and those confirmations have expired. {@link
  * io.actormesh.membership.lease.LeaseProtocol} implements it without threads or I/O, and
- * docs/internals/lease-protocol.md has the safety argument.
+ * cluster-membership/lease-protocol.md has the safety argument.
  */
 @ApiStatus.Internal
 @NullMarked

@@ -4,7 +4,7 @@
  *
  * <p>{@code JdbcStateStore} is the entry point. {@code FunctionEntity} runs a {@code
  * DurableEntity}, and {@code BatchingJournal} commits its events. "The write path" in {@code
- * docs/internals/ARCHITECTURE.md} follows a write through these classes and their threads.
+ * runtime/ARCHITECTURE.md} follows a write through these classes and their threads.
  */
 @ApiStatus.Internal
 @NullMarked

@@ -31,7 +31,7 @@ class PekkoInternalsTest {
    */
   private static final Set<String> PUBLIC_IN_JAVA = Set.of("ShardRegion", "RouteAdapter");
 
-  private static final Path PAGE = Path.of("../../docs/internals/pekko-internals.md");
+  private static final Path PAGE = Path.of("../../runtime/pekko-internals.md");
 
   @Test
   void onlyListedClassesUsePekkoInternals() throws IOException {
@@ -52,7 +52,7 @@ class PekkoInternalsTest {
     uses.keySet().removeIf(name -> page.contains("| `" + name + "` |"));
 
     assertThat(uses)
-        .as("Use public Pekko API, or replace a class in docs/internals/pekko-internals.md")
+        .as("Use public Pekko API, or replace a class in runtime/pekko-internals.md")
         .isEmpty();
   }
 

@@ -29,7 +29,8 @@ class DocumentationLinksTest {
 
   /** Matches the path of a page in source code. Group 1 is the file and group 2 the anchor. */
   private static final Pattern PAGE_REFERENCE =
-      Pattern.compile("\\b(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
+      Pattern.compile(
+          "\\b((?:docs|runtime|cluster-membership|tests|build-config)/[\\w/-]+\\.md)(?:#([\\w-]+))?");
 
   @Test
   void allLinksAndAnchorsResolve() throws IOException {
@@ -57,14 +58,10 @@ class DocumentationLinksTest {
   }
 
   @Test
-  void indexesLinkToEveryPage() throws IOException {
+  void indexLinksToEveryPage() throws IOException {
     Path manual = DOCS.resolve("README.md");
     List<Path> linked =
-        Stream.of(manual, DOCS.resolve("internals/README.md"))
-            .flatMap(
-                index ->
-                    LINK.matcher(prose(index)).results().map(link -> target(index, link.group(1))))
-            .toList();
+        LINK.matcher(prose(manual)).results().map(link -> target(manual, link.group(1))).toList();
 
     assertThat(files(DOCS, ".*\\.md")).filteredOn(page -> !page.equals(manual)).isSubsetOf(linked);
   }

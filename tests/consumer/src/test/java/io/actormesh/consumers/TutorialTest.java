@@ -36,7 +36,7 @@ class TutorialTest {
 
   @Test
   void commandsProduceTheDocumentedOutput(@TempDir Path folder) throws Exception {
-    String page = Files.readString(Path.of("../../docs/tutorial.md"));
+    String page = Files.readString(Path.of("../../samples/greeter/README.md"));
     StringBuilder script = new StringBuilder(DEFAULTS);
     List<String> expected = new ArrayList<>();
     // The first block builds the jar, for which a launcher with this test's class path stands in.

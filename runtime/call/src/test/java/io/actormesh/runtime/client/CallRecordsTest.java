@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class CallRecordsTest {
 
   private static final String ADVICE =
-      "Add the value to InheritedValues or CallValues instead; see docs/internals/conventions.md";
+      "Add the value to InheritedValues or CallValues instead; see build-config/conventions.md";
 
   @Test
   void callContextGainsNoComponent() {

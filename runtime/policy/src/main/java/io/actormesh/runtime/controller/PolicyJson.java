@@ -12,7 +12,7 @@ import java.io.IOException;
  *
  * <p>Version 1 has no {@code format} field. Later releases can add fields without changing the
  * version, because nodes preserve unknown fields. A format that a reader of version 1 must reject
- * has to declare {@code "format": 2}. {@code docs/internals/stored-formats.md} lists all versions.
+ * has to declare {@code "format": 2}. {@code runtime/state/stored-formats.md} lists all versions.
  */
 final class PolicyJson {
 

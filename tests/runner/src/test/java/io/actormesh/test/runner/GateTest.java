@@ -102,7 +102,7 @@ class GateTest {
   @Test
   void everyGuaranteeHasATestWithRealProcessesInTheGate() throws IOException {
     List<String> rows =
-        Files.readAllLines(ROOT.resolve("docs/internals/testing.md")).stream()
+        Files.readAllLines(ROOT.resolve("tests/README.md")).stream()
             .dropWhile(line -> !line.startsWith("| Guarantee |"))
             .skip(2)
             .takeWhile(line -> line.startsWith("|"))

@@ -1,6 +1,6 @@
 /**
  * Encoding and decoding of link protocol frames, as specified in {@code
- * docs/internals/link-protocol.md}.
+ * runtime/link/link-protocol.md}.
  */
 @ApiStatus.Internal
 @NullMarked
