@@ -6,7 +6,7 @@ import io.opentelemetry.api.OpenTelemetry;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** The code of docs/how-to/access-logs-and-tracing.md. */
+/** The code of docs/operations/monitoring.md#logs-and-traces. */
 final class AccessLogsAndTracingSnippets {
 
   sealed interface Shop {

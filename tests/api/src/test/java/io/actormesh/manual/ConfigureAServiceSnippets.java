@@ -4,7 +4,7 @@ import io.actormesh.runtime.contract.ServiceContract;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** The code of docs/how-to/configure-a-service.md. */
+/** The code of docs/how-to/services.md#configuring-a-service. */
 final class ConfigureAServiceSnippets {
 
   private ConfigureAServiceSnippets() {}

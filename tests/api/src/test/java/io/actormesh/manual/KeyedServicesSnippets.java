@@ -12,7 +12,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** The code of docs/how-to/keyed-services.md. */
+/** The code of docs/how-to/entities.md. */
 final class KeyedServicesSnippets {
 
   private KeyedServicesSnippets() {}

@@ -12,7 +12,7 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
-/** The code of docs/how-to/migrate-a-journal.md. */
+/** The code of docs/coming-from-pekko.md#migrating-an-existing-journal. */
 final class MigrateAJournalSnippets {
 
   private MigrateAJournalSnippets() {}

@@ -5,7 +5,7 @@ import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.RouteContext;
 import org.apache.pekko.http.javadsl.server.Route;
 
-/** The code of docs/how-to/pekko-http-routes.md. */
+/** The code of docs/how-to/http-handlers.md#pekko-http-routes. */
 final class PekkoHttpRoutesSnippets {
 
   record GreetingRoutes(RouteContext context) {

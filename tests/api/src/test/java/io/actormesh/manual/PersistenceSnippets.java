@@ -21,7 +21,7 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
-/** The code of docs/how-to/persistence.md and docs/how-to/change-stored-types.md. */
+/** The code of docs/how-to/entities.md#persistence and docs/how-to/manage-entities.md#changing-stored-types. */
 final class PersistenceSnippets {
 
   private PersistenceSnippets() {}

@@ -10,7 +10,7 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.stream.javadsl.Source;
 
-/** The code of docs/how-to/validation.md. */
+/** The code of docs/how-to/expose-a-service.md#bean-validation. */
 final class ValidationSnippets {
 
   interface Command {}

@@ -81,7 +81,7 @@ class StartAProjectTest {
     try (Terminal terminal = new Terminal(folder)) {
       terminal.run(generateCommand() + "\ncd hello");
       replaceShadePlugin(
-          Page.of("how-to/package.md").block("<goal>repackage"),
+          Page.of("how-to/dependencies.md").block("<goal>repackage"),
           terminal.folder().resolve("pom.xml"));
       terminal.run("mvn -q package -Dmaven.test.skip=true");
       terminal.start("java -jar target/hello-1.0-SNAPSHOT.jar");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  */
 class TemplatePagesTest {
   private final Page start = Page.of("start-a-project.md");
-  private final Page packaging = Page.of("how-to/package.md");
+  private final Page packaging = Page.of("how-to/dependencies.md");
 
   @Test
   void tutorialShowsServiceAndApplication() {

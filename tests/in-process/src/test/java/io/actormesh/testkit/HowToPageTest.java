@@ -49,7 +49,7 @@ class HowToPageTest {
 
   @Test
   void actorRefPageQuotesCompiledCode() throws IOException {
-    String page = Files.readString(Path.of("../../docs/how-to/actor-ref-clients.md"));
+    String page = Files.readString(Path.of("../../docs/how-to/actor-references.md"));
 
     assertThat(blocks(page).stream().flatMap(String::lines))
         .hasSize(7)
@@ -58,7 +58,7 @@ class HowToPageTest {
 
   @Test
   void keyedServicesPageQuotesCompiledCode() throws IOException {
-    String page = Files.readString(Path.of("../../docs/how-to/keyed-services.md"));
+    String page = Files.readString(Path.of("../../docs/how-to/entities.md"));
 
     assertThat(blocks(page.substring(page.indexOf("## Messages without a key"))))
         .map(block -> block.indent(4))

@@ -97,7 +97,7 @@ class TrafficPagesTest {
   @Test
   void faultInjectionCommandsFailCalls(MeshCluster mesh) throws Exception {
     mesh.awaitVisible("greeter", 2);
-    List<String> blocks = blocks("fault-injection.md", "## Fault injection in production");
+    List<String> blocks = blocks("canary.md", "### Fault injection in production");
     assertThat(shell(mesh, blocks.get(0))).contains("503 ", "MESH-INJECTED", "200 OK");
     assertThat(run(mesh, blocks.get(1))).contains("\"revision\"");
   }

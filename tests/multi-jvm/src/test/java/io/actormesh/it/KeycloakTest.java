@@ -53,7 +53,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands and settings of {@code docs/how-to/keycloak.md} against a real Keycloak. */
+/** Runs the commands and settings of {@code docs/how-to/secure-the-ingress.md} against a real Keycloak. */
 @Tag("full")
 class KeycloakTest {
 
@@ -283,7 +283,7 @@ class KeycloakTest {
   /** Returns the concatenated code blocks of the page that start with the given text. */
   private static String blocks(String start) throws IOException {
     return Pattern.compile("(?ms)^```\\w+\\n(.*?)^```$")
-        .matcher(Files.readString(ModuleFiles.path("../../docs/how-to/keycloak.md")))
+        .matcher(Files.readString(ModuleFiles.path("../../docs/how-to/secure-the-ingress.md")))
         .results()
         .map(block -> block.group(1))
         .filter(block -> block.startsWith(start))

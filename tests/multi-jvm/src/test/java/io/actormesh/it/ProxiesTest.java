@@ -48,14 +48,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the configurations in {@code docs/how-to/run-behind-a-proxy.md} with real nginx and HAProxy
+ * Tests the configurations in {@code docs/reference/http.md} with real nginx and HAProxy
  * processes in front of two nodes.
  */
 @Tag("full")
 @Needs("proxies")
 class ProxiesTest {
 
-  private static final Path PAGE = Path.of("../../docs/how-to/run-behind-a-proxy.md");
+  private static final Path PAGE = Path.of("../../docs/reference/http.md");
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   @RegisterExtension final CapturedLogs accessLog = CapturedLogs.of("actormesh.access");

@@ -2119,7 +2119,7 @@ components:
           items:
             type: object
             properties:
-              code: {type: string, description: The type of the finding; see docs/reference/check.md.}
+              code: {type: string, description: The type of the finding; see docs/reference/errors.md#mesh-check-findings.}
               severity:
                 type: string
                 enum: [error, warning, info]

@@ -276,7 +276,7 @@ class MeshCheckTest {
 
   @Test
   void referencePageListsEveryFindingCode() throws IOException {
-    Path fromRoot = Path.of("docs", "reference", "check.md");
+    Path fromRoot = Path.of("docs", "reference", "errors.md");
     String page =
         Files.readString(Files.exists(fromRoot) ? fromRoot : Path.of("../..").resolve(fromRoot));
     assertThat(FindingCode.values())

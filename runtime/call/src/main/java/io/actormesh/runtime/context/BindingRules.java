@@ -51,7 +51,7 @@ public final class BindingRules {
             + target
             + " was not sent, because its client is not bound to a request. Write "
             + line
-            + ". If the call belongs to no request, write asService() instead. See docs/reference/request-context.md";
+            + ". If the call belongs to no request, write asService() instead. See docs/concepts/request-context.md";
     IllegalStateException failure = new IllegalStateException(message);
     if (logged.add(message)) {
       LOG.error("An unbound call has failed. This error is logged once.", failure);

@@ -328,7 +328,7 @@ final class RenameCheck {
           List.of(
               advice + " To start with empty entities, set actormesh.state.prefix-check = warn",
               "To allow a rollback after renaming a service, first deploy it under its former name, with"
-                  + " the new name in @FormerName. See docs/how-to/change-stored-types.md#renaming-a-service"),
+                  + " the new name in @FormerName. See docs/how-to/manage-entities.md#renaming-a-service"),
           null);
     }
     health.addStartWarning(advice);

@@ -93,7 +93,7 @@ public record StoredState(List<StoredType> types, Optional<StateStore> store, bo
               "actormesh.state.url",
               "",
               "this setting is ignored, because " + JOURNAL_PLUGIN_KEY + " is set",
-              "Remove one of them. See docs/how-to/migrate-a-journal.md"));
+              "Remove one of them. See docs/coming-from-pekko.md#migrating-an-existing-journal"));
     }
     if ((!stores && !hasViews) || hasCustomJournal) {
       return new StoredState(types, Optional.empty(), writesTypes);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class AccessLogPageTest {
 
-  private static final Path PAGE = Path.of("../../docs/how-to/access-logs-and-tracing.md");
+  private static final Path PAGE = Path.of("../../docs/operations/monitoring.md");
 
   @Test
   void pageListsEveryFieldWithItsDescription() throws IOException {

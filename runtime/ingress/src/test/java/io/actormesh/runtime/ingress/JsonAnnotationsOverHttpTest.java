@@ -261,7 +261,7 @@ class JsonAnnotationsOverHttpTest {
 
   @Test
   void pageShowsTestedExample() throws IOException {
-    String page = Files.readString(Path.of("../../docs/reference/json-annotations.md"));
+    String page = Files.readString(Path.of("../../docs/reference/messages.md"));
     String source =
         Files.readString(
             ModuleFiles.path("src/test/java/io/actormesh/runtime/ingress/Members.java"));

@@ -322,7 +322,7 @@ class HttpRoutesTest {
 
   @Test
   void manualQuotesCompiledCode() throws Exception {
-    String page = Files.readString(Path.of("../../docs/how-to/pekko-http-routes.md"));
+    String page = Files.readString(Path.of("../../docs/how-to/http-handlers.md"));
     String source =
         Files.readString(
             ModuleFiles.path("src/test/java/io/actormesh/runtime/node/RoutesPage.java"));

@@ -99,7 +99,7 @@ public final class MissingReferenceConf {
         + ": each library has its own reference.conf, but the build kept only one of these files."
         + " Merge them. With maven-shade-plugin, add <transformer implementation="
         + "\"org.apache.maven.plugins.shade.resource.AppendingTransformer\">"
-        + "<resource>reference.conf</resource></transformer>. See docs/how-to/package.md for a"
+        + "<resource>reference.conf</resource></transformer>. See docs/how-to/dependencies.md#packaging-an-application for a"
         + " complete example.";
   }
 

@@ -33,7 +33,7 @@ class MissingReferenceConfTest {
               message ->
                   assertThat(message)
                       .containsPattern("and \\d+ more")
-                      .contains("AppendingTransformer", "docs/how-to/package.md")
+                      .contains("AppendingTransformer", "docs/how-to/dependencies.md#packaging-an-application")
                       .doesNotContain("\n"));
     }
   }

@@ -30,7 +30,7 @@ record StartupReport(ConfigurableApplicationContext context, ManagedNode node) {
     return production && node.settings().profile() == NodeSettings.Profile.DEV
         ? Optional.of(
             "Spring's production profile is active, but the node runs in its dev profile. Set"
-                + " actormesh.profile: prod. See docs/operations/production-checklist.md")
+                + " actormesh.profile: prod. See docs/operations/running-nodes.md#production-checklist")
         : Optional.empty();
   }
 

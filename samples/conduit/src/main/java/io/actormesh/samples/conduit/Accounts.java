@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /**
  * Reads and changes accounts, and keeps their names and e-mail addresses unique; see
- * docs/how-to/unique-keys.md.
+ * docs/how-to/idempotency-keys.md#unique-keys.
  */
 record Accounts(ServiceClient<Users.Command> users, ServiceClient<Claims.Command> claims) {
 

@@ -12,7 +12,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.pattern.StatusReply;
 
-/** The service of docs/how-to/jdbc-and-other-services.md. */
+/** The service of docs/how-to/services.md. */
 final class Invoices {
 
   sealed interface Command {}

@@ -25,7 +25,7 @@ import org.apache.pekko.pattern.StatusReply;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the service of docs/how-to/jdbc-and-other-services.md against H2. */
+/** Runs the service of docs/how-to/services.md against H2. */
 @Tag("extended")
 class InvoicesTest {
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/how-to/migrate-a-journal.md, including each rollback. */
+/** Follows docs/coming-from-pekko.md, including each rollback. */
 @Tag("extended")
 class JournalMigrationTest {
 

@@ -35,7 +35,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the code of {@code docs/how-to/forward-events-to-kafka.md} with Kafka's mock clients. */
+/** Runs the code of {@code docs/how-to/event-consumers.md} with Kafka's mock clients. */
 @MeshTest(nodes = 2, config = "actormesh.services.accounts.deadline = 30 s")
 @Tag("full")
 class KafkaGuideTest {
@@ -113,7 +113,7 @@ class KafkaGuideTest {
 
   @Test
   void pageQuotesCompiledCode() throws IOException {
-    String page = Files.readString(Path.of("../../docs/how-to/forward-events-to-kafka.md"));
+    String page = Files.readString(Path.of("../../docs/how-to/event-consumers.md"));
     StringBuilder sources = new StringBuilder();
     for (String name : List.of("Accounts", "ForwarderSetup", "KafkaForwarder", "KafkaReader")) {
       sources.append(
