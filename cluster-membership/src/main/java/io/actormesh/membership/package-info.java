@@ -1,9 +1,16 @@
 /**
- * The members of the mesh and their services. {@link io.actormesh.membership.Registry} holds one
- * {@link io.actormesh.membership.NodeEntry} per node and publishes {@link
- * io.actormesh.membership.RegistrySnapshot}s. {@link io.actormesh.membership.MembershipView} lists
- * the members and their reachability. All values in this package are immutable plain Java objects;
- * the actors that update them are in the subpackages.
+ * Cluster membership and service discovery on Pekko Cluster. Pekko's gossip and failure detector
+ * supply the members and their reachability. This library adds cluster formation, a replicated
+ * registry of services, and a majority lease that keeps singletons and entities from running on two
+ * nodes.
+ *
+ * <p>{@link io.actormesh.membership.cluster.Membership} is the entry point. It converts Pekko's
+ * cluster events to a {@link io.actormesh.membership.MembershipView}. Its {@link
+ * io.actormesh.membership.Registry} holds one {@link io.actormesh.membership.NodeEntry} per node,
+ * and publishes each change as a {@link io.actormesh.membership.RegistrySnapshot}.
+ *
+ * <p>The values in this package are immutable and independent of Pekko. The actors that update them
+ * are in the subpackages.
  */
 @NullMarked
 package io.actormesh.membership;
