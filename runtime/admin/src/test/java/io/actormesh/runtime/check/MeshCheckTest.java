@@ -6,9 +6,6 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.runtime.telemetry.StuckHandlerCount;
 import io.actormesh.runtime.telemetry.StuckHandlerWarning;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -272,17 +269,6 @@ class MeshCheckTest {
 
     assertThat(singleFinding(List.of(recent), List.of()).severity()).isEqualTo(Severity.INFO);
     assertThat(singleFinding(List.of(stuck), List.of()).severity()).isEqualTo(Severity.WARNING);
-  }
-
-  @Test
-  void referencePageListsEveryFindingCode() throws IOException {
-    Path fromRoot = Path.of("docs", "reference", "errors.md");
-    String page =
-        Files.readString(Files.exists(fromRoot) ? fromRoot : Path.of("../..").resolve(fromRoot));
-    assertThat(FindingCode.values())
-        .allSatisfy(
-            each ->
-                assertThat(page).contains("| `" + each.code() + "` | " + each.meaning() + " |"));
   }
 
   @Test

@@ -14,4 +14,9 @@ class MeshFailureTest {
               "MESH-DRAINING: cart/add: the node is leaving. " + FailureCode.DRAINING.fix());
     }
   }
+
+  @Test
+  void codesAreUnique() {
+    assertThat(FailureCode.values()).extracting(FailureCode::code).doesNotHaveDuplicates();
+  }
 }
