@@ -138,7 +138,8 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
 
   /**
    * Replaces a service with a new {@link TestProbe}, which receives the messages of all callers on
-   * all nodes. See {@link #stub(ServiceContract, Behavior)}.
+   * all nodes. See {@link #stub(ServiceContract, Behavior)}. In the delivery of an event, the probe
+   * acknowledges a {@code tell} on receipt.
    */
   public <C> TestProbe<C> stub(ServiceContract<C> contract) {
     return stubs.addProbe(contract);
@@ -150,10 +151,18 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
    * applies until it is replaced, until {@link #removeStubs} is called, or until the next test
    * starts.
    *
-   * <p>The actor runs in a separate, local actor system. The service's access rules, limits,
-   * traffic rules, retries and deduplication do not apply to it. Seeded faults do not apply either.
-   * If it throws a {@link MeshStubs#failure}, the call fails with the same code. An exception does
-   * not stop the actor, and a behavior that stops is started again.
+   * <p>The caller's client passes each call directly to the stub. Message validation, deadlines and
+   * the conversion of replies and errors apply. The service's access rules, limits, traffic rules,
+   * retries, deduplication, serialization and seeded faults do not. A real service keeps running,
+   * but its reminders also go to the stub.
+   *
+   * <p>The actor runs in a separate, local actor system without {@code application.conf}, so it
+   * cannot use persistence or the cluster. It can read {@code MeshRequest.of(replyTo).context()},
+   * and must bind its clients like any service. If it throws a {@link MeshStubs#failure}, the call
+   * fails with the same code. An exception does not stop the actor, and a behavior that stops is
+   * started again. If the behavior fails to start, all calls fail with the cause. If it passes on
+   * the failure of its own call, the caller receives the same result as from a real service. In the
+   * delivery of an event, a {@code tell} waits for the behavior and fails with its exception.
    */
   public <C> void stub(ServiceContract<C> contract, Behavior<C> behavior) {
     stubs.addBehavior(contract, behavior);
@@ -181,6 +190,10 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
    * CallContext.identity()} and to idempotency keys, and nested calls inherit it. The result does
    * not support {@code external}. Like every client, it stops working when its node terminates.
    *
+   * <p>The calls need no binding. They bypass the ingress, so its rules do not apply. A service's
+   * deny rules apply, but its allow rules exclude the test only if {@code access.default} is {@code
+   * deny}.
+   *
    * @param identity the subject of a token or the name of an API key
    * @throws IllegalArgumentException unless the identity has 1 to 256 characters, no control
    *     characters, and no leading or trailing whitespace
@@ -196,13 +209,19 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
 
   /**
    * Stops all entities and deletes all events, snapshots, durable state, reminders, idempotency
-   * keys, pending events, rows of views and messages of topics. Consumers, views and subscriptions
-   * stay registered, and handle the events that are persisted afterward. Stateless services and
-   * singletons keep running. Calls in flight may take up to 5 seconds to finish.
+   * keys, pending and parked events, rows of views and messages of topics. Consumers, views and
+   * subscriptions stay registered, and handle the events that are persisted afterward. Stateless
+   * services and singletons keep running. Calls in flight may take up to 5 seconds to finish. The
+   * application's own tables and the markers of the database verification are kept. H2 and
+   * PostgreSQL are supported.
+   *
+   * <p>The reset also waits 5 seconds for the handlers of consumers. It cannot stop a handler that
+   * takes longer, and logs a warning that names the consumer.
    *
    * @throws IllegalStateException if a node is paused, or if the database is neither the test kit's
    *     in-memory database nor one whose URL the test has set in the mesh's {@code config} or
-   *     {@code environment}; nothing is deleted in that case
+   *     {@code environment}. That excludes a URL from a file, an include or a substitution, and a
+   *     custom journal plugin. Nothing is deleted in these cases
    */
   public synchronized void resetState() {
     Map<Integer, MeshNode> running = new TreeMap<>(nodesByIndex);
@@ -285,8 +304,10 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
 
   /**
    * Simulates a suspended process: the node's actors process no messages, and its traffic to and
-   * from the other nodes is blocked. The other nodes can still call each other. The node stays
-   * paused until {@link #resume} is called or the next test starts.
+   * from the other nodes is blocked. The other nodes can still call each other. Handlers run on the
+   * same threads as in production, including the event loops, and the pause holds back their next
+   * tasks on all of them. The node stays paused until {@link #resume} is called or the next test
+   * starts.
    */
   public void pause(MeshNode node) {
     network.hold(node, true);
@@ -329,7 +350,8 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
 
   /**
    * Starts injecting faults that the delivery guarantees allow, and ends any earlier injection.
-   * With {@link MeshTest}, the faults end with the test, and a failed test prints the seed and the
+   * With {@link MeshTest}, call this method in the test or in a {@code BeforeEach} method. The
+   * faults end before the {@code AfterEach} methods run, and a failed test prints the seed and the
    * applied faults. Otherwise, close the result and print its {@link SeededFaults#report}.
    *
    * <p>A seed repeats the faults, but not the thread schedule.
@@ -406,8 +428,15 @@ public final class MeshCluster implements ServiceClients, AutoCloseable {
    * one day. The duration starts when the work that is already due has finished. When this method
    * returns, idempotency keys and the messages of topics have expired according to the new time.
    *
+   * <p>This method does not wait for consumers that are paused or run on no node, for one-way
+   * messages outside a delivery, or for work that a handler continues after its reply.
+   *
    * <p>Deadlines, membership, rate limits, passivation and Pekko's timers stay on real time. The
    * clock never moves backward, so the later tests that share this mesh also see the advanced time.
+   *
+   * <p>With their backoff, 20 failures cover about 9 hours for a reminder and 10 minutes for an
+   * event. To simulate a longer outage, call this method several times, or use {@link
+   * #advanceThroughOutage}. A seeded outage also lifts the limit on failures.
    *
    * @param duration the time to advance, from 0 to 36,500 days
    * @throws IllegalArgumentException if the duration is out of range

@@ -26,7 +26,8 @@ import org.apache.pekko.actor.typed.ActorRef;
  * <p>A stubbed client validates messages, applies deadlines and converts replies and errors like
  * the client of a node. It does not serialize, limit, retry or deduplicate calls. It delivers each
  * message on the calling thread and completes the future on the replying thread, so it also works
- * with Pekko's synchronous {@code BehaviorTestKit}. It is thread-safe and needs no cleanup.
+ * with Pekko's synchronous {@code BehaviorTestKit}. It is thread-safe and needs no cleanup. It
+ * accepts the reference of a probe as a request, and rejects unbound calls.
  *
  * @see MeshCluster#stub(ServiceContract)
  */

@@ -14,7 +14,28 @@ import java.util.Optional;
 
 /**
  * An injection of faults that {@link MeshCluster#injectFaults} has started. It remains readable
- * after it has ended. Thread-safe.
+ * after it has ended. Thread-safe. No setting or request can enable these faults.
+ *
+ * <p>A hash of the seed, kind, service, operation, key and occurrence selects about one occurrence
+ * in four, and never two in a row. For an event or a reminder, the name of the consumer or reminder
+ * takes the place of the operation. Occurrences are counted from the start of the injection.
+ *
+ * <p>The seed does not control threads. Concurrent calls to one operation and key can therefore
+ * exchange their faults, and {@link FaultKind#RECOVERY} is skipped if the entity is busy. A view
+ * folds the whole batch that contains a selected event twice and stores one result. The size of a
+ * batch depends on timing.
+ *
+ * <ul>
+ *   <li>Local calls, remote calls and calls through the ingress get faults, but calls to external
+ *       services do not. One-way calls and calls with streams never lose their replies.
+ *   <li>Except in an outage, retries, redelivered events and the calls that they make are neither
+ *       refused nor lost, so the faults cannot use up a {@code max-attempts} above 1.
+ *   <li>The faults eject no endpoints. Their retries have no backoff and do not use the retry
+ *       budget.
+ *   <li>A lost reply can fail the handler of an event or a reminder, which is then delivered again
+ *       after the usual backoff.
+ *   <li>Both deliveries of a repeated event share the consumer's timeout.
+ * </ul>
  */
 public final class SeededFaults implements AutoCloseable {
 

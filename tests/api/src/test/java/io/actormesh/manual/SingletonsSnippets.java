@@ -4,7 +4,6 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -37,11 +36,9 @@ final class SingletonsSnippets {
         Sequence.CONTRACT, Placement.single(), clients -> Sequence.create(clients.fencingToken()));
   }
 
-  static CompletionStage<Long> startAndCall() {
+  static MeshNode start() {
     MeshNode node =
         MeshNode.builder().host(Sequence.CONTRACT, Placement.single(), Sequence::create).start();
-    CompletionStage<Long> number =
-        node.client(Sequence.CONTRACT).asService().ask(Sequence.Next::new);
-    return number;
+    return node;
   }
 }

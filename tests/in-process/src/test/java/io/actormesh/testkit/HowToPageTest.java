@@ -28,7 +28,7 @@ class HowToPageTest {
   void streamingPageQuotesCompiledCode() throws IOException {
     String page = Files.readString(Path.of("../../docs/how-to/streaming.md"));
     String mesh = page.substring(0, page.indexOf("## Over HTTP"));
-    assertThat(blocks(mesh)).hasSize(6).allSatisfy(compiledIn("Feed", "FeedTest", "StreamsTest"));
+    assertThat(blocks(mesh)).hasSize(4).allSatisfy(compiledIn("Feed", "StreamsTest"));
   }
 
   @Test
@@ -41,7 +41,7 @@ class HowToPageTest {
   void actorReferencesPageQuotesCompiledCode() throws IOException {
     String page = Files.readString(Path.of("../../docs/how-to/actor-references.md"));
 
-    assertThat(blocks(page))
+    assertThat(blocks(page.substring(page.indexOf("## Actor references in messages"))))
         .map(block -> block.indent(4))
         .hasSize(1)
         .allSatisfy(compiledIn("Auction"));
@@ -51,7 +51,9 @@ class HowToPageTest {
   void actorRefPageQuotesCompiledCode() throws IOException {
     String page = Files.readString(Path.of("../../docs/how-to/actor-references.md"));
 
-    assertThat(blocks(page).stream().flatMap(String::lines))
+    String calling = page.substring(0, page.indexOf("## Actor references in messages"));
+
+    assertThat(blocks(calling).stream().flatMap(String::lines))
         .hasSize(7)
         .allSatisfy(compiledIn("ClientRefTest"));
   }

@@ -61,6 +61,9 @@ public final class MeshRequest {
    * message is not a call, but comes from a timer or another actor. Outside of a service, only the
    * test kit's stubbed clients accept the result.
    *
+   * <p>The message is recognized by its object identity, so two deliveries of one enum constant
+   * cannot be told apart.
+   *
    * @throws IllegalArgumentException if a service passes any other object, such as a message that
    *     it has stashed
    */
@@ -109,7 +112,10 @@ public final class MeshRequest {
     return from(() -> fixed);
   }
 
-  /** Returns the identity, deadline and baggage, or an empty value if the request is unknown. */
+  /**
+   * Returns the identity, deadline and baggage, or an empty value if the request is unknown. Once
+   * the service has replied, the {@code deadlineNanos()} of the context is decades away.
+   */
   public Optional<CallContext> context() {
     return Optional.ofNullable(contextOf(origin()));
   }

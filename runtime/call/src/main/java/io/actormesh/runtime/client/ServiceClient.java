@@ -43,7 +43,8 @@ public interface ServiceClient<C> {
   /**
    * Sends a request that a constructor creates from a value and the reply ref, as in {@code
    * ask(Greet::new, "Ann")}. The compiler infers the reply type if the message has only one
-   * constructor.
+   * constructor. It does not widen numbers, so write {@code 1L} for a {@code long}. For a message
+   * with several constructors, write {@code client.<Reply>ask(replyTo -> ...)}.
    */
   default <A, R> MeshFuture<R> ask(Function2<A, ActorRef<R>, ? extends C> message, A first) {
     return this.<R>ask(replyTo -> MessageConstructors.invoke(() -> message.apply(first, replyTo)));
@@ -264,8 +265,7 @@ public interface ServiceClient<C> {
   /**
    * Returns a client for work that must outlive the call being handled, such as canceling a
    * reservation. Its calls use the given deadline instead of inheriting the parent's deadline. They
-   * still inherit the rest of the context. Calls without a context are not reported as having lost
-   * it.
+   * still inherit the rest of the context.
    */
   ServiceClient<C> detached(Duration deadline);
 
@@ -287,14 +287,28 @@ public interface ServiceClient<C> {
    * in a buffer of 10,000 messages per target, also while the target is overloaded or moving. A
    * stateless service is like a pool router: it has a buffer, but its instances run concurrently.
    *
+   * <p>A node buffers 100,000 messages in total. The last 20,000 are reserved for targets with
+   * fewer than 16 messages, so that stalled targets cannot fill the buffer. A rejected message
+   * keeps its place, and the metrics count each rejection.
+   *
+   * <p>Up to 256 messages to a remote entity or singleton are in flight, and fewer if it is slow.
+   * If its node crashes, they fail with {@code Started.MAYBE}. Only one message per round trip is
+   * sent if its operation is idempotent or deduplicated, if it has a stream or less than 1.5 s
+   * left, or if it goes to another cluster. An entity can defer at most {@code keyed.calls-per-key}
+   * replies, and later messages wait until it sends one.
+   *
    * <p>The reply to a request is sent to the reply ref in the message, and a rejection arrives as
    * {@code StatusReply.error}. A {@link io.actormesh.runtime.failure.MeshFailure} fails an ask
    * immediately, and reaches an actor as {@code StatusReply.error} if the operation replies with a
-   * {@link StatusReply}. Any other failure, and any message that is not an operation, is counted
-   * and logged at a limited rate. The timeout of an ask does not change the call's deadline.
+   * {@link StatusReply}. Any other failure, and any message that is not an operation, is counted,
+   * and logged at most once per service in 10 s. The metrics count such a message as {@code
+   * MESH-UNKNOWN-OPERATION} of the operation {@code none}. The timeout of an ask does not change
+   * the call's deadline.
    *
    * <p>The reference terminates only with its node. It can be sent to other nodes, whose messages
-   * then pass through this node.
+   * then pass through this node. Two references are equal if they have the same node, calling
+   * service, contract, bound user and request ID, key, deadline, priority, headers and session
+   * token. None equals the service's own actor.
    */
   default ActorRef<C> ref() {
     throw new UnsupportedOperationException(getClass().getName() + " does not implement ref");

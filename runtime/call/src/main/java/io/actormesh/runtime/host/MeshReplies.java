@@ -39,9 +39,10 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>The reply reference may have been forwarded to another node, or belong to a Pekko {@code ask},
- * which then fails. An ordinary actor, such as a message adapter or a {@code TestProbe}, receives
- * only messages of its protocol: {@link #replyWithStatus} sends it {@code StatusReply.error}, and
- * the other methods log the failure.
+ * which then fails. On another node, a nested rejection keeps only its message, and a declared
+ * error counts as any other exception. An ordinary actor, such as a message adapter or a {@code
+ * TestProbe}, receives only messages of its protocol: {@link #replyWithStatus} sends it {@code
+ * StatusReply.error}, and the other methods log the failure.
  */
 public final class MeshReplies {
 

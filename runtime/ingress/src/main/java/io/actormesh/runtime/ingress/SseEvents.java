@@ -19,7 +19,8 @@ public final class SseEvents {
 
   /**
    * Sets the component of the stream elements that provides the event's {@code id}. A client that
-   * reconnects sends the last ID it received in order to resume the stream.
+   * reconnects sends the last ID it received in order to resume the stream. An ID that contains a
+   * line break is omitted.
    */
   @CanIgnoreReturnValue
   public SseEvents id(String component) {
@@ -29,7 +30,9 @@ public final class SseEvents {
 
   /**
    * Sets the component of the stream elements that provides the event's name. Browsers deliver
-   * named events only to the listeners for that name, and unnamed events to {@code onmessage}.
+   * named events only to the listeners for that name, and unnamed events to {@code onmessage}. Do
+   * not use the name {@code error}, which reports failures. A name that contains a line break is
+   * omitted.
    */
   @CanIgnoreReturnValue
   public SseEvents event(String component) {
@@ -40,7 +43,8 @@ public final class SseEvents {
   /**
    * Sets the message component that receives the {@code Last-Event-ID} header. The default is the
    * component named {@code lastEventId}, if there is one. Declare the component as an {@code
-   * Optional}, because a client's first request does not have the header.
+   * Optional}, because a client's first request does not have the header. The header overrides a
+   * path or query parameter for the same component.
    */
   @CanIgnoreReturnValue
   public SseEvents lastEventId(String component) {

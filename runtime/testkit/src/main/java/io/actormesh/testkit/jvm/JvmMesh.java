@@ -30,6 +30,10 @@ import java.util.stream.Stream;
  * or is killed, which they detect by the end of their standard input. Their output is written to
  * temporary files, which are included in failure messages and deleted on close. Sending signals
  * requires the Unix {@code kill} command.
+ *
+ * <p>To start the JVMs faster, set the system property {@code jvm-mesh.class-archive} to a
+ * directory for a class data sharing archive. The archive is rebuilt whenever a jar changes, so it
+ * saves time only if the tests start about ten JVMs or more.
  */
 public final class JvmMesh implements AutoCloseable {
 
