@@ -16,7 +16,7 @@ final class PolicyDeleteCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "<service>",
-      description = "The name of the service, or 'default' for the default policy.")
+      description = "The name of the service, or 'default' for all services.")
   private String service = "";
 
   @Mixin private ChangeOptions change = new ChangeOptions();

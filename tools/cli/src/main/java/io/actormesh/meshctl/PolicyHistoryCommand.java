@@ -15,7 +15,7 @@ final class PolicyHistoryCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "<service>",
-      description = "The name of the service, or 'default' for the default policy.")
+      description = "The name of the service, or 'default' for all services.")
   private String service = "";
 
   PolicyHistoryCommand(CommandContext context) {

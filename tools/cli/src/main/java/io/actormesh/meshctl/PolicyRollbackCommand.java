@@ -18,7 +18,7 @@ final class PolicyRollbackCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "<service>",
-      description = "The name of the service, or 'default' for the default policy.")
+      description = "The name of the service, or 'default' for all services.")
   private String service = "";
 
   @Parameters(

@@ -23,22 +23,32 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Verifies that {@code docs/reference/meshctl.md} matches the help text of the commands. */
+/**
+ * Generates {@code docs/reference/meshctl.md} from the help texts of the commands. It cannot use
+ * {@code GeneratedPage}, because meshctl is built without the other modules.
+ */
 class ReferencePageTest {
 
-  private static final String BEGIN = "<!-- from the commands -->\n";
-  private static final String END = "<!-- end -->\n";
+  private static final String BEGIN = "<!-- Generated from the commands. -->\n";
+  private static final String END = "<!-- End of the commands. -->\n";
 
   @Test
   void pageMatchesCommands() throws IOException {
     String page = Files.readString(page());
-    String expected = commonOptions() + commands(root()) + exitCodes();
-    // After changing a command, copy the text of this file into the page.
-    Files.writeString(Files.createDirectories(Path.of("target")).resolve("meshctl.md"), expected);
+    String expected = commonOptions() + commands(root()) + exitCodes() + "\n";
+    int from = page.indexOf(BEGIN) + BEGIN.length();
+    int to = page.indexOf(END);
+    if (Boolean.getBoolean("pages.write")) {
+      Files.writeString(page(), page.substring(0, from) + expected + page.substring(to));
+    } else {
+      assertThat(page.substring(from, to))
+          .as("To update the page, run this test with -Dtest.jvm.extra=-Dpages.write=true")
+          .isEqualTo(expected);
+    }
+  }
 
-    assertThat(page.substring(page.indexOf(BEGIN) + BEGIN.length(), page.indexOf(END)))
-        .as("docs/reference/meshctl.md (expected: the text of tools/cli/target/meshctl.md)")
-        .isEqualTo(expected);
+  private static String wrap(String line, String indent) {
+    return line.replaceAll("\\G(?=.{139})(.{1,138}) ", "$1\n" + indent);
   }
 
   private static CommandLine root() {
@@ -75,7 +85,7 @@ class ReferencePageTest {
     uses.values().removeIf(args -> args.size() == 1 || haveDifferentDescriptions(args));
     return "\n## "
         + group.getCommandSpec().qualifiedName()
-        + "\n\nThese arguments have the same meaning in each command that accepts them:\n"
+        + "\n\nThese commands share the following arguments:\n"
         + list(uses.values().stream().map(args -> args.get(0)))
         + commands.stream()
             .map(each -> section("###", each, uses.keySet()))
@@ -99,8 +109,10 @@ class ReferencePageTest {
         + spec.qualifiedName()
         + parameters(spec)
         + "\n\n"
-        + String.join(" ", spec.usageMessage().description())
-        + (sharedOptions.isEmpty() ? "" : " Accepts " + sharedOptions + ".")
+        + wrap(
+            String.join(" ", spec.usageMessage().description())
+                + (sharedOptions.isEmpty() ? "" : " Accepts " + sharedOptions + "."),
+            "")
         + "\n"
         + list(arguments(line, false).filter(each -> !shared.contains(name(each))));
   }
@@ -121,7 +133,7 @@ class ReferencePageTest {
   private static String list(Stream<ArgSpec> arguments) {
     String items =
         arguments
-            .map(each -> "- `" + name(each) + "`: " + description(each) + "\n")
+            .map(each -> wrap("- `" + name(each) + "`: " + description(each), "  ") + "\n")
             .collect(Collectors.joining());
     return items.isEmpty() ? "" : "\n" + items;
   }
