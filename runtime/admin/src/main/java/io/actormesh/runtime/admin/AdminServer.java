@@ -176,7 +176,7 @@ public final class AdminServer {
     return api;
   }
 
-  private AdminRoutes routes() {
+  AdminRoutes routes() {
     Supplier<NodeStats> localStats =
         () -> NodeStats.of(sources.node(), sources.metrics(), sources.health().warnings());
     MeshRoutes mesh =

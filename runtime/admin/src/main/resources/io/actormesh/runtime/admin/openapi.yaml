@@ -1,11 +1,54 @@
 # The OpenAPI document of the admin API, served at /mesh/v1/openapi.json.
-# A test verifies it against the routes and their responses.
+# AdminApiTest verifies it against the routes and their responses, and generates docs/reference/admin-api.md from the tags,
+# summaries and descriptions.
 openapi: 3.1.0
 info: {title: Actormesh admin API, version: '1', description: Inspects and manages the whole mesh through the admin port of any
     node.}
+tags:
+- name: Probes and metrics
+- name: Nodes
+  description: |
+    In the list of nodes, `state` is the state that the node last reported, and `since` is the time of that change on the node's clock.
+    `unreachableFor` lists the members whose heartbeats the node does not answer, and `lostBy` lists the callers that agree that they have
+    lost their links to it. `member` is the node's status in the cluster, or `guest` if it cannot join because the mesh has no majority.
+    The members list a guest in place of an unreachable member with the same address, and a guest lists all nodes as `guest`.
+- name: Services
+- name: Traffic and diagnostics
+  description: |
+    `failed` and `failuresPerSecond` include application errors (`StatusReply.error`), and `rejected` and `rejectedPerSecond` count only
+    those. The p50 and p99 latencies have a relative error of at most 1/8.
+
+    A tap reports each call with its outcome, endpoint, attempts, durations, trace ID and baggage. The values of `Authorization`,
+    `Proxy-Authorization`, `Cookie`, `X-API-Key`, `X-Mesh-Explain` and `Mesh-Fault-Authorization` are redacted. The calling node applies
+    the filters, limits the rate, and counts the omitted calls in records such as `{"node":"b","dropped":1280}`. A tap ends within a second
+    after its token is revoked, and within seconds after its client disconnects. While no tap is open, a call costs one volatile read.
+- name: Policies
+  description: |
+    A change returns 202 if not all nodes have applied it within `wait`, and 412 if `If-Match` is not the current revision.
+- name: Entities
+- name: Consumers
+  description: |
+    With a `sequenceNumber`, `retry` and `skip` return 409 if the key is not failing at that event. `skip` and `redeliver` return 400 for
+    the consumer of a workflow.
+
+    The lists of consumers and workflows stop counting after 1.5 seconds. `lowerBounds` is then true, and meshctl prints `120000+`. The node
+    completes the count in the background, and caches a count of more than 10,000 rows for 50 times its duration. `warnings` names the
+    counts that are lower bounds or more than 10 seconds old.
+- name: Workflows
+  description: |
+    An unknown workflow or instance returns 404. A change returns 409 if the instance is no longer at the given `step` or `failedAt`.
+- name: Lanes
+  description: |
+    `{name}` is a consumer or subscription, or else a workflow, that a node runs. With a `revision`, a change returns 409 if the limits have
+    changed since. A lane's `status` is `paused` (also if its owner is), `saturated` (jobs wait at its concurrency limit), `active`,
+    `retrying` (all jobs wait for scheduled retries) or `idle`.
+- name: Pekko Management
+  description: |
+    The read-only cluster routes of Pekko Management are available for existing tools.
 paths:
   /health/startup:
     get:
+      tags: [Probes and metrics]
       summary: Check whether the node has started (startup probe)
       responses:
         '200':
@@ -21,7 +64,9 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /health/live:
     get:
+      tags: [Probes and metrics]
       summary: Check whether the process is alive (liveness probe)
+      description: Returns 503 if stuck functions have taken all threads of a service.
       responses:
         '200':
           description: The process is alive.
@@ -36,7 +81,9 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /health/ready:
     get:
+      tags: [Probes and metrics]
       summary: Check whether the node is ready for traffic (readiness probe)
+      description: Returns 503 with the reasons if it is not.
       responses:
         '200':
           description: The node is ready.
@@ -51,6 +98,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /metrics:
     get:
+      tags: [Probes and metrics]
       summary: Get the node's Prometheus metrics
       responses:
         '200':
@@ -60,7 +108,8 @@ paths:
               schema: {type: string}
   /mesh/v1/openapi.json:
     get:
-      summary: Get this OpenAPI document
+      tags: [Probes and metrics]
+      summary: Get the OpenAPI document of this API
       responses:
         '200':
           description: The OpenAPI document.
@@ -70,7 +119,9 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/nodes:
     get:
-      summary: List the nodes of the mesh
+      tags: [Nodes]
+      summary: List the nodes with their state, links and warnings
+      description: The warnings include services that are unusually slow on a node.
       parameters:
       - {$ref: '#/components/parameters/Scope'}
       responses:
@@ -82,7 +133,10 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/nodes/{name}/drain:
     post:
+      tags: [Nodes]
       summary: Drain a node so that it completes its calls, leaves the mesh and stops
+      description: Returns 202 when the drain has started, or 409 if the node is already leaving or its name is ambiguous (use the
+        address). After 504, the node has not responded within 3 s but may be draining.
       parameters:
       - {$ref: '#/components/parameters/Node'}
       responses:
@@ -96,6 +150,7 @@ paths:
       - token: []
   /mesh/v1/nodes/{name}/weight:
     post:
+      tags: [Nodes]
       summary: Set the traffic weight of a service on a node
       parameters:
       - {$ref: '#/components/parameters/Node'}
@@ -121,8 +176,10 @@ paths:
       - token: []
   /mesh/v1/nodes/lost:
     post:
+      tags: [Nodes]
       summary: Declare nodes permanently lost, so that a mesh without a majority resumes
-      description: If one of the nodes still runs behind a network partition, singletons and entities run twice.
+      description: If one of them still runs, singletons and entities run twice. Requires `confirm=true` or `dryRun=true`. Returns
+        202 when the removal has started, or 409 if a condition of `meshctl lost` is not met. After 504, it may have taken effect.
       parameters:
       - name: nodes
         in: query
@@ -150,6 +207,7 @@ paths:
       - token: []
   /mesh/v1/services:
     get:
+      tags: [Services]
       summary: List the services of the mesh
       responses:
         '200':
@@ -160,6 +218,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/services/{name}:
     get:
+      tags: [Services]
       summary: Get a service with its endpoints and statistics
       parameters:
       - {$ref: '#/components/parameters/Service'}
@@ -173,7 +232,9 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/services/{name}/explain:
     get:
+      tags: [Services]
       summary: Explain how this node would route a call
+      description: Also accepts `header:<name>` and `argument:<field>`.
       parameters:
       - {$ref: '#/components/parameters/Service'}
       - name: operation
@@ -213,7 +274,9 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/routes/explain:
     get:
+      tags: [Services]
       summary: Explain which route of this node's ingress a request would match
+      description: Also accepts `header:<name>`.
       parameters:
       - {name: url, in: query, description: The path or the URL of the request., schema: {type: string, default: /}}
       - {name: method, in: query, description: The HTTP method., schema: {type: string, default: GET}}
@@ -240,6 +303,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/services/{name}/keys:
     get:
+      tags: [Services]
       summary: Get the partition placement of a keyed service
       parameters:
       - {$ref: '#/components/parameters/Service'}
@@ -254,7 +318,9 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/services/{name}/mirrored:
     get:
+      tags: [Services]
       summary: List the calls whose outcome differed from that of the mirrored call
+      description: The differences require the `write` role.
       parameters:
       - {$ref: '#/components/parameters/Service'}
       responses:
@@ -266,6 +332,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/entities/{name}/keys:
     get:
+      tags: [Entities]
       summary: List the keys that have stored data
       parameters:
       - {$ref: '#/components/parameters/Service'}
@@ -288,6 +355,7 @@ paths:
       - token: []
   /mesh/v1/entities/{name}/events:
     get:
+      tags: [Entities]
       summary: Show the events of a key
       parameters:
       - {$ref: '#/components/parameters/Service'}
@@ -315,6 +383,7 @@ paths:
       - token: []
   /mesh/v1/entities/{name}/reminders:
     get:
+      tags: [Entities]
       summary: List reminders in order of due time
       parameters:
       - {$ref: '#/components/parameters/Service'}
@@ -337,6 +406,7 @@ paths:
       - token: []
   /mesh/v1/entities/{name}/passivate:
     post:
+      tags: [Entities]
       summary: Stop the actor of a key and keep its data
       parameters:
       - {$ref: '#/components/parameters/Service'}
@@ -356,7 +426,8 @@ paths:
       - token: []
   /mesh/v1/entities/{name}/release-keys:
     post:
-      summary: Delete the idempotency keys of an entity whose outcome is unknown
+      tags: [Entities]
+      summary: Delete an entity's idempotency keys whose outcome is unknown
       parameters:
       - {$ref: '#/components/parameters/Service'}
       - name: key
@@ -375,7 +446,9 @@ paths:
       - token: []
   /mesh/v1/entities/{name}/verify:
     post:
+      tags: [Entities]
       summary: Compare snapshots with their events for up to 2 seconds, and discard the wrong ones
+      description: Repeat the request with the `cursor` of its response until that is empty.
       parameters:
       - {$ref: '#/components/parameters/Service'}
       - name: key
@@ -397,6 +470,7 @@ paths:
       - token: []
   /mesh/v1/entities/{name}/erase:
     post:
+      tags: [Entities]
       summary: Stop the actor of a key and delete its events, snapshots, state and reminders
       parameters:
       - {$ref: '#/components/parameters/Service'}
@@ -416,6 +490,7 @@ paths:
       - token: []
   /mesh/v1/entities/{name}/cancel-reminder:
     post:
+      tags: [Entities]
       summary: Cancel a reminder
       parameters:
       - {$ref: '#/components/parameters/Service'}
@@ -440,6 +515,7 @@ paths:
       - token: []
   /mesh/v1/consumers:
     get:
+      tags: [Consumers]
       summary: List the event consumers with their backlog
       responses:
         '200':
@@ -450,6 +526,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/consumers/{name}:
     get:
+      tags: [Consumers]
       summary: Show a consumer and its failing keys
       parameters:
       - {$ref: '#/components/parameters/Consumer'}
@@ -472,6 +549,7 @@ paths:
       - token: []
   /mesh/v1/consumers/{name}/retry:
     post:
+      tags: [Consumers]
       summary: Retry failing keys without waiting for their backoff
       parameters:
       - {$ref: '#/components/parameters/Consumer'}
@@ -498,7 +576,9 @@ paths:
       - token: []
   /mesh/v1/consumers/{name}/skip:
     post:
+      tags: [Consumers]
       summary: Skip the failed event of a key
+      description: '`sequenceNumber=all` discards all of its pending events.'
       parameters:
       - {$ref: '#/components/parameters/Consumer'}
       - name: key
@@ -508,8 +588,8 @@ paths:
         required: true
       - name: sequenceNumber
         in: query
-        description: The sequence number of the failed event. The status is 409 if the key is not failing at this event.
-        schema: {type: integer}
+        description: The sequence number of the failed event, or all. The status is 409 if the key is not failing at this event.
+        schema: {type: string, pattern: '^([0-9]+|all)$'}
         required: true
       responses:
         '200':
@@ -522,6 +602,7 @@ paths:
       - token: []
   /mesh/v1/consumers/{name}/pause:
     post:
+      tags: [Consumers]
       summary: Pause a consumer on all nodes
       parameters:
       - {$ref: '#/components/parameters/Consumer'}
@@ -536,6 +617,7 @@ paths:
       - token: []
   /mesh/v1/consumers/{name}/resume:
     post:
+      tags: [Consumers]
       summary: Resume a paused consumer
       parameters:
       - {$ref: '#/components/parameters/Consumer'}
@@ -550,6 +632,7 @@ paths:
       - token: []
   /mesh/v1/consumers/{name}/redeliver:
     post:
+      tags: [Consumers]
       summary: Make the events of a key pending again for a paused consumer
       parameters:
       - {$ref: '#/components/parameters/Consumer'}
@@ -574,6 +657,7 @@ paths:
       - token: []
   /mesh/v1/consumers/{name}/reevaluate:
     post:
+      tags: [Consumers]
       summary: Retry a failing key and run its last rejected call again
       parameters:
       - {$ref: '#/components/parameters/Consumer'}
@@ -593,7 +677,9 @@ paths:
       - token: []
   /mesh/v1/consumers/{name}/retire:
     post:
+      tags: [Consumers]
       summary: Delete a consumer that no node runs, and discard its backlog
+      description: Returns 409 if a node still runs it.
       parameters:
       - {$ref: '#/components/parameters/Consumer'}
       responses:
@@ -607,6 +693,7 @@ paths:
       - token: []
   /mesh/v1/workflows:
     get:
+      tags: [Workflows]
       summary: List the workflows with their numbers of running, stuck and failed instances
       responses:
         '200':
@@ -617,6 +704,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/workflows/{name}:
     get:
+      tags: [Workflows]
       summary: List the running instances of a workflow
       parameters:
       - {$ref: '#/components/parameters/Workflow'}
@@ -643,6 +731,7 @@ paths:
       - token: []
   /mesh/v1/workflows/{name}/instance:
     get:
+      tags: [Workflows]
       summary: Show a running or finished instance with its history and state
       parameters:
       - {$ref: '#/components/parameters/Workflow'}
@@ -662,7 +751,9 @@ paths:
       - token: []
   /mesh/v1/workflows/{name}/retry:
     post:
+      tags: [Workflows]
       summary: Retry a failed instance or a failing step immediately
+      description: Returns 409 for any other instance.
       parameters:
       - {$ref: '#/components/parameters/Workflow'}
       - name: id
@@ -689,7 +780,9 @@ paths:
       - token: []
   /mesh/v1/workflows/{name}/cancel:
     post:
+      tags: [Workflows]
       summary: Cancel an instance, so that its successful steps are compensated
+      description: Returns 409 if it has completed or stays failed.
       parameters:
       - {$ref: '#/components/parameters/Workflow'}
       - name: id
@@ -716,6 +809,7 @@ paths:
       - token: []
   /mesh/v1/workflows/{name}/resolve:
     post:
+      tags: [Workflows]
       summary: Declare the outcome of the current step of an instance
       parameters:
       - {$ref: '#/components/parameters/Workflow'}
@@ -749,6 +843,7 @@ paths:
       - token: []
   /mesh/v1/workflows/{name}/failed:
     get:
+      tags: [Workflows]
       summary: List the failed instances of a workflow
       parameters:
       - {$ref: '#/components/parameters/Workflow'}
@@ -766,7 +861,10 @@ paths:
       - token: []
   /mesh/v1/workflows/{name}/failed/retry:
     post:
+      tags: [Workflows]
       summary: Retry the failed instances of one lane or of all lanes
+      description: The retry continues in the background, and includes each instance once. With the `revision` of a list, later
+        failures are omitted.
       parameters:
       - {$ref: '#/components/parameters/Workflow'}
       - {name: lane, in: query, description: 'The lane.', schema: {type: string}}
@@ -783,6 +881,7 @@ paths:
       - token: []
   /mesh/v1/lanes/{name}:
     get:
+      tags: [Lanes]
       summary: List the lanes of a workflow or consumer
       parameters:
       - {$ref: '#/components/parameters/LaneOwner'}
@@ -800,6 +899,7 @@ paths:
       - token: []
   /mesh/v1/lanes/{name}/limit:
     post:
+      tags: [Lanes]
       summary: Replace the limits of a lane
       parameters:
       - {$ref: '#/components/parameters/LaneOwner'}
@@ -820,6 +920,7 @@ paths:
       - token: []
   /mesh/v1/lanes/{name}/reset:
     post:
+      tags: [Lanes]
       summary: Restore the declared limits of a lane
       parameters:
       - {$ref: '#/components/parameters/LaneOwner'}
@@ -836,6 +937,7 @@ paths:
       - token: []
   /mesh/v1/lanes/{name}/pause:
     post:
+      tags: [Lanes]
       summary: Pause a lane
       parameters:
       - {$ref: '#/components/parameters/LaneOwner'}
@@ -851,6 +953,7 @@ paths:
       - token: []
   /mesh/v1/lanes/{name}/resume:
     post:
+      tags: [Lanes]
       summary: Resume a lane
       parameters:
       - {$ref: '#/components/parameters/LaneOwner'}
@@ -866,6 +969,7 @@ paths:
       - token: []
   /mesh/v1/graph:
     get:
+      tags: [Traffic and diagnostics]
       summary: Get the call graph with call rates and failures
       parameters:
       - {$ref: '#/components/parameters/Scope'}
@@ -878,7 +982,8 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/top:
     get:
-      summary: Get call statistics by service and node
+      tags: [Traffic and diagnostics]
+      summary: Get call statistics by service and node, busiest first
       parameters:
       - {$ref: '#/components/parameters/Scope'}
       responses:
@@ -890,6 +995,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/traffic:
     get:
+      tags: [Traffic and diagnostics]
       summary: Get call statistics by service and caller
       parameters:
       - {$ref: '#/components/parameters/Scope'}
@@ -902,7 +1008,8 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/traffic/history:
     get:
-      summary: Get the calls of the last five minutes
+      tags: [Traffic and diagnostics]
+      summary: Get the calls of the last five minutes in intervals of 5 s
       parameters:
       - name: service
         in: query
@@ -917,7 +1024,8 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/timeline:
     get:
-      summary: List the state changes of nodes
+      tags: [Nodes]
+      summary: List the state changes of nodes that this node has observed
       responses:
         '200':
           description: The state changes that this node has observed.
@@ -927,7 +1035,10 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/failures:
     get:
+      tags: [Traffic and diagnostics]
       summary: Count the failed calls of all nodes, and list a sample of them
+      description: The counts cover the last 15 minutes and the time since each node started. The sample has up to 60 calls per
+        node, whose messages require the `write` role.
       parameters:
       - {name: service, in: query, schema: {type: string}, description: Includes only the calls to this service.}
       - {name: trace, in: query, schema: {type: string}, description: Lists only the calls with this trace ID.}
@@ -940,7 +1051,9 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/check:
     get:
+      tags: [Traffic and diagnostics]
       summary: Check the whole mesh for problems (takes at least one second)
+      description: Entity keys require the `write` role.
       responses:
         '200':
           description: The findings of the check.
@@ -950,7 +1063,10 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/tap:
     get:
+      tags: [Traffic and diagnostics]
       summary: Stream completed calls until the client disconnects
+      description: 'Each call is a line of JSON, or a server-sent event with `Accept: text/event-stream`. The baggage, the user,
+        the entity key and the bodies require the `write` role.'
       parameters:
       - name: service
         in: query
@@ -974,7 +1090,8 @@ paths:
         schema: {type: string}
       - name: bodies
         in: query
-        description: Whether to include request and reply bodies. Only nodes with admin.tap-bodies enabled report them.
+        description: Whether to include the first 1,000 characters of each request and reply. Only nodes with admin.tap-bodies
+          enabled report them.
         schema: {type: boolean}
       responses:
         '200':
@@ -988,6 +1105,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/policies:
     get:
+      tags: [Policies]
       summary: List the policies that were set at runtime
       responses:
         '200':
@@ -998,6 +1116,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/policies/{name}:
     get:
+      tags: [Policies]
       summary: Get the effective settings of a service with the origin of each value
       parameters:
       - {$ref: '#/components/parameters/Service'}
@@ -1009,6 +1128,7 @@ paths:
               schema: {$ref: '#/components/schemas/Policy'}
         default: {$ref: '#/components/responses/Problem'}
     put:
+      tags: [Policies]
       summary: Replace the runtime settings of a policy
       parameters:
       - {$ref: '#/components/parameters/Policy'}
@@ -1045,6 +1165,7 @@ paths:
       security:
       - token: []
     patch:
+      tags: [Policies]
       summary: Merge settings into the runtime settings of a policy (null deletes a key)
       parameters:
       - {$ref: '#/components/parameters/Policy'}
@@ -1081,6 +1202,7 @@ paths:
       security:
       - token: []
     delete:
+      tags: [Policies]
       summary: Delete the runtime settings of a policy
       parameters:
       - {$ref: '#/components/parameters/Policy'}
@@ -1103,6 +1225,7 @@ paths:
       - token: []
   /mesh/v1/policies/{name}/history:
     get:
+      tags: [Policies]
       summary: List the revisions of a policy
       parameters:
       - {$ref: '#/components/parameters/Policy'}
@@ -1115,6 +1238,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/policies/{name}/differences:
     get:
+      tags: [Policies]
       summary: List the configured settings of a service that differ between its hosts
       parameters:
       - {$ref: '#/components/parameters/Service'}
@@ -1128,7 +1252,8 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /mesh/v1/policies/{name}/rollback:
     post:
-      summary: Roll back a policy to an earlier revision
+      tags: [Policies]
+      summary: Restore an earlier revision of a policy, or the configuration files with revision 0
       parameters:
       - {$ref: '#/components/parameters/Policy'}
       - name: revision
@@ -1155,6 +1280,7 @@ paths:
       - token: []
   /cluster/members:
     get:
+      tags: [Pekko Management]
       summary: List the cluster members as reported by Pekko Management
       responses:
         '200':
@@ -1165,6 +1291,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /cluster/members/{address}:
     get:
+      tags: [Pekko Management]
       summary: Get one cluster member
       parameters:
       - name: address
@@ -1181,6 +1308,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /cluster/domain-events:
     get:
+      tags: [Pekko Management]
       summary: Stream cluster domain events
       parameters:
       - name: type
@@ -1196,6 +1324,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /cluster/shards/{region}:
     get:
+      tags: [Pekko Management]
       summary: List the shards of a region on this node, for applications that use Cluster Sharding directly
       parameters:
       - name: region
@@ -1212,8 +1341,8 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
 components:
   securitySchemes:
-    token: {type: http, scheme: bearer, description: 'An admin token with a role that permits the request. It is required if
-        tokens are configured. In the prod profile, read requests also require a token.'}
+    token: {type: http, scheme: bearer, description: 'An admin token with a role that permits the request. Changes require it if
+        the node has a token or a secret. The setting admin.read determines whether reads do.'}
   responses:
     Problem:
       description: A description of the error and how to fix it.
@@ -1660,7 +1789,21 @@ components:
     WorkStatus:
       type: string
       enum: [not running, paused, stuck, failing, has failed instances, retrying, partly running, running, waiting, compensating, failed, completed, compensated, abandoned, no response]
-      description: The status of a consumer, a key, a workflow or an instance. A key or an instance is paused if its consumer or its lane is.
+      description: |
+        Each consumer, failing key, workflow and instance has a `status`, which meshctl and the dashboard print.
+
+        | Status | Meaning |
+        |---|---|
+        | `not running` | No node runs the consumer. |
+        | `partly running` | Some nodes that host the service do not run the consumer. |
+        | `paused` | The consumer is paused, or the lane of the key or instance is. |
+        | `stuck` | A step is missing, has an unknown outcome, or is still failing after 1 minute. |
+        | `failing` | An attempt has failed, and the next one follows after a backoff. |
+        | `retrying` | An instance follows the `retries` of its failed step, or such a retry is due or in flight. Its workflow has the same status. |
+        | `has failed instances` | The last retry has failed for at least one instance of the workflow. |
+        | `waiting` | The instance waits for a signal or the end of a delay, even during a pause. |
+        | `running`, `compensating`, `failed`, `completed`, `compensated`, `abandoned` | The phase of the instance. A consumer or workflow without problems is `running`. |
+        | `no response` | The instance did not reply to the request for a list. |
     WorkActions:
       type: array
       items: {type: string, enum: [retry, skip, pause, resume, retire, resolve-succeeded, resolve-rejected, cancel]}

@@ -11,14 +11,14 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.TelemetrySettings;
 import io.actormesh.runtime.telemetry.prometheus.PrometheusExporter;
+import io.actormesh.test.GeneratedPage;
+import io.actormesh.test.report.MarkdownTable;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,12 +28,15 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Verifies that the admin API's OpenAPI document, reference page and routes are consistent. */
+/**
+ * Verifies the admin API's OpenAPI document against its routes, and generates its reference page.
+ */
 class AdminApiTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -61,7 +64,11 @@ class AdminApiTest {
   private static AdminServer server;
   private static JsonNode document;
 
-  private record Route(String method, String path, JsonNode operation) {}
+  private record Route(String method, String path, JsonNode operation) {
+    String tag() {
+      return operation.at("/tags/0").asText();
+    }
+  }
 
   @BeforeAll
   static void start() throws Exception {
@@ -140,19 +147,49 @@ class AdminApiTest {
   }
 
   @Test
-  void referencePageListsEveryRoute() throws IOException {
-    String page = Files.readString(page());
+  void referencePageMatchesDocument() throws IOException {
     assertThat(routes())
-        .allSatisfy(
-            route ->
-                assertThat(page)
-                    .as("docs/reference/admin-api.md")
-                    .contains(
-                        "| `"
-                            + route.method().toUpperCase(Locale.ROOT)
-                            + " "
-                            + route.path()
-                            + "` |"));
+        .extracting(Route::tag)
+        .isSubsetOf(document.path("tags").findValuesAsText("name"));
+    StringBuilder page = new StringBuilder();
+    for (JsonNode tag : document.path("tags")) {
+      String name = tag.path("name").asText();
+      MarkdownTable table = new MarkdownTable("Route", "Role", "Parameters", "Description");
+      routes().stream()
+          .filter(route -> route.tag().equals(name))
+          .forEach(route -> addRow(table, route));
+      page.append(("## " + name + "\n\n" + table + "\n" + tag.path("description").asText()).strip())
+          .append("\n\n");
+    }
+    page.append("## Statuses\n\n")
+        .append(document.at("/components/schemas/WorkStatus/description").asText());
+    GeneratedPage.check("reference/admin-api.md", "openapi.yaml", page.toString());
+  }
+
+  private static void addRow(MarkdownTable table, Route route) {
+    String method = route.method().toUpperCase(Locale.ROOT);
+    var request =
+        org.apache.pekko.http.javadsl.model.HttpRequest.create(route.path().replaceAll("[{}]", ""))
+            .withMethod(HttpMethods.lookup(method).orElseThrow());
+    AdminRole role = server.routes().find(request).map(AdminRoute::role).orElse(AdminRole.READ);
+    List<String> parameters = new ArrayList<>();
+    for (JsonNode each : route.operation().path("parameters")) {
+      JsonNode parameter =
+          each.has("$ref") ? document.at(each.path("$ref").asText().substring(1)) : each;
+      String name = "`" + parameter.path("name").asText() + "`";
+      // An exploded object stands for parameters with arbitrary names.
+      if (!parameter.path("in").asText().equals("path") && !parameter.has("explode")) {
+        parameters.add(parameter.has("required") ? "**" + name + "**" : name);
+      }
+    }
+    table.row(
+        "`" + method + " " + route.path() + "`",
+        route.path().matches("/(mesh|cluster)/.*") ? role.label() : "none",
+        String.join(", ", parameters),
+        (route.operation().path("summary").asText()
+                + ". "
+                + route.operation().path("description").asText())
+            .strip());
   }
 
   private static List<Route> routes() {
@@ -181,14 +218,5 @@ class AdminApiTest {
             .method(method.toUpperCase(Locale.ROOT), HttpRequest.BodyPublishers.ofString(""))
             .build();
     return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
-  }
-
-  /**
-   * Returns the path of the admin API reference page. The working directory may be either the
-   * module directory or the project root.
-   */
-  private static Path page() {
-    Path fromRoot = Path.of("docs", "reference", "admin-api.md");
-    return Files.exists(fromRoot) ? fromRoot : Path.of("../..").resolve(fromRoot);
   }
 }
