@@ -46,10 +46,13 @@ final class Readiness {
 
   /** Writes the current warnings, and the result of the latest call to {@link #reasons}. */
   void writeMetrics(MetricWriter out) {
-    out.gauge("mesh_node_ready", "Whether the readiness probe succeeds (1) or not (0).", ready);
+    out.gauge(
+        "mesh_node_ready",
+        "1 if `/health/ready` succeeds. Each scrape runs the readiness checks.",
+        ready);
     out.gauges(
         "mesh_node_warnings",
-        "Number of current health warnings, by check.",
+        "Number of warnings in `/health/ready`. Absent while it is 0.",
         "check",
         HealthWarning.published(warnings()).stream()
             .collect(Collectors.groupingBy(HealthWarning::check, Collectors.counting())));

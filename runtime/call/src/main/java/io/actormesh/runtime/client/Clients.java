@@ -384,7 +384,7 @@ public final class Clients implements AutoCloseable {
    * Writes the metrics of mirroring, of hedging and of the limits that only external services have.
    */
   public void writeMetrics(MetricWriter out) {
-    mirrored.forEach((service, stats) -> stats.writeMetrics(out.with("service", service)));
+    mirrored.forEach((service, stats) -> stats.writeMetrics(service, out));
     hedging().stats().forEach(operation -> operation.writeMetrics(out));
     for (var external : externals.values()) {
       MetricWriter service = out.with("service", external.service());

@@ -31,14 +31,17 @@ record HedgeSnapshot(
     out.counter("mesh_hedges_won", "Number of calls whose first reply came from a hedge.", won);
     out.counter(
         "mesh_hedge_losers_canceled",
-        "Number of losing attempts of hedged calls that were dropped before they started.",
+        "Number of losing attempts that were dropped before they started, which `mesh_calls_total` omits.",
         canceled);
     out.counters(
-        "mesh_hedges_skipped", "Number of calls for which a hedge was skipped.", "reason", skipped);
+        "mesh_hedges_skipped",
+        "Number of calls whose hedge was skipped or that cannot be hedged.",
+        "reason",
+        skipped);
     if (delayNanos > 0) {
       out.gauge(
           "mesh_hedge_delay_seconds",
-          "Time without a reply after which a hedge is sent.",
+          "Time without a reply after which a hedge is sent. Absent until enough calls have been measured.",
           delayNanos / 1e9);
     }
   }

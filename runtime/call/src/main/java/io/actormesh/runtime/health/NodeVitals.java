@@ -178,7 +178,7 @@ public final class NodeVitals implements AutoCloseable {
   public void writeMetrics(MetricWriter out) {
     out.counter(
         "mesh_node_stood_still_seconds",
-        "Time for which the JVM has been paused, in seconds.",
+        "Total duration of JVM pauses of at least 100 ms, caused for example by garbage collection or CPU starvation.",
         pauseDetector.pausedNanos() / 1e9);
     out.gauge(
         "mesh_node_heap_retained_ratio",
@@ -186,17 +186,17 @@ public final class NodeVitals implements AutoCloseable {
         heap.retainedRatio());
     out.gauge(
         "mesh_node_direct_memory_bytes",
-        "Direct memory that Netty's buffer pool has allocated, in bytes.",
+        "Direct memory that Netty's buffer pool has allocated, which the JVM's buffer metrics can miss.",
         (double) ResourceLimits.usedDirectMemory());
     out.gauge(
         "mesh_node_direct_memory_limit_bytes",
-        "Maximum direct memory, in bytes.",
+        "Maximum direct memory (`-XX:MaxDirectMemorySize`).",
         (double) ResourceLimits.ofJvm().direct());
     Map<String, Double> waits = new TreeMap<>();
     poolDetectors.forEach(detector -> waits.put(detector.name(), detector.waitedNanos() / 1e9));
     out.gauges(
         "mesh_node_threads_busy_seconds",
-        "Time for which a thread pool has been too busy to start a new task, in seconds.",
+        "Time for which a thread pool has been too busy to start a new task.",
         "threads",
         waits);
     overdueFunctions.ifPresent(each -> each.writeMetrics(out));
@@ -206,7 +206,7 @@ public final class NodeVitals implements AutoCloseable {
           .with("operation", count.operation())
           .gauge(
               "mesh_handlers_stuck",
-              "Handlers that have run for longer than their timeout, and for at least 5 s.",
+              "Number of handlers that have run for longer than their timeout, and for at least 5 s. Absent while it is 0.",
               count.handlers());
     }
   }

@@ -104,7 +104,7 @@ final class OverdueFunctions {
                 .with("operation", operation.name())
                 .counter(
                     "mesh_functions_interrupted",
-                    "Functions that were interrupted because they had outlived their deadline.",
+                    "Number of functions that were interrupted because they had outlived their deadline.",
                     count));
   }
 }

@@ -130,16 +130,17 @@ public final class ServicesHealth implements AutoCloseable {
     services.forEach(
         (name, service) -> {
           if (service.running()) {
-            service.checks().forEach(check -> writeMetrics(check, out.with("service", name)));
+            service.checks().forEach(check -> writeMetrics(name, check, out));
           }
         });
   }
 
-  private static void writeMetrics(RepeatedCheck check, MetricWriter out) {
-    out.with("check", check.name())
+  private static void writeMetrics(String service, RepeatedCheck check, MetricWriter out) {
+    out.with("service", service)
+        .with("check", check.name())
         .gauge(
             "mesh_health_check_passing",
-            "Whether a health check of a service is passing (1) or not (0).",
+            "1 if a health check of a service is passing.",
             check.assessment().healthy());
   }
 

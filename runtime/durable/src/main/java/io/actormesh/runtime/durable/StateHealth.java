@@ -190,7 +190,8 @@ public final class StateHealth {
     services.get().forEach(service -> service.writeMetrics(out));
     out.gauges(
         "mesh_reminders_overdue",
-        "Number of reminders that are more than one minute overdue.",
+        "Number of reminders that are more than one minute overdue, up to 100,000. Only"
+            + " the node that sends them reports it.",
         "service",
         overdue);
     database().ifPresent(opened -> writeMetrics(opened.pool(), out));
@@ -199,11 +200,12 @@ public final class StateHealth {
   private void writeMetrics(StateDatabase.PoolStats pool, MetricWriter out) {
     out.gauge(
         "mesh_state_database_up",
-        "Whether the last health check of the database succeeded (1) or not (0).",
+        "1 if the last health check of the database succeeded.",
         problem == null);
     out.gauges(
         "mesh_state_connections",
-        "Number of connections in the database pool of persistent actors, by state.",
+        "Number of `active` and `idle` connections in the pool of persistent actors, and"
+            + " of threads `waiting` for one.",
         "state",
         Map.of("active", pool.active(), "idle", pool.idle(), "waiting", pool.waiting()));
   }

@@ -169,11 +169,11 @@ public final class EntityMemory {
   public void writeMetrics(MetricWriter out) {
     out.counter(
         "mesh_entity_heap_passivations",
-        "Idle entities that were passivated because the heap was nearly full.",
+        "Number of idle entities that were passivated because the heap was nearly full.",
         passivations.sum());
     out.counter(
         "mesh_entity_heap_rejections",
-        "Calls that were rejected because busy entities filled the heap.",
+        "Number of calls that were rejected because busy entities filled the heap.",
         rejections.sum());
   }
 }

@@ -46,7 +46,7 @@ record ArbiterFeature(Membership membership) implements Feature {
                   out ->
                       out.gauge(
                           "mesh_cluster_arbiter_up",
-                          "Whether the arbiter would let this node continue the mesh alone (1) or not (0).",
+                          "1 if the arbiter would let this node continue the mesh alone. Absent without an arbiter.",
                           arbiter.isEffective()));
             });
   }

@@ -54,7 +54,8 @@ final class EjectedEndpoints {
             MetricWriter out = node.with("service", service);
             out.counters(
                 "mesh_ejections",
-                "Number of endpoint ejections, by cause.",
+                "Number of endpoint ejections. `cause` is `failures` (consecutive failures),"
+                    + " `success-rate`, `latency` or `callers` (a quorum of other callers).",
                 "cause",
                 outliers.ejections());
             out.gauge(
@@ -63,7 +64,7 @@ final class EjectedEndpoints {
                 all.stream().filter(endpoint -> endpoint.ejection().ejected()).count());
             out.gauge(
                 "mesh_panic",
-                "Whether ejections are ignored because too many endpoints are failing (1) or not (0).",
+                "1 if ejections are ignored because too many endpoints are failing.",
                 route.isInPanicMode(ticker.nowNanos()));
           }
         });

@@ -78,7 +78,7 @@ record IngressFeature(
           out ->
               out.gauge(
                   "mesh_ingress_routes_stale",
-                  "Whether the latest reload of the routes has failed (1) or not (0).",
+                  "1 if the latest reload of the routes has failed. The previous routes stay in use.",
                   ports.reloadFailure != null));
     }
   }
@@ -99,7 +99,7 @@ record IngressFeature(
     MetricWriter out = node.with("limit", usage.limit());
     out.gauge(
         "mesh_ingress_bound",
-        "Configured value of each fixed limit of the ingress.",
+        "Value of each fixed limit: `ingress.max-in-flight`, `ingress.max-connections` and `ingress.stream.max-open`.",
         usage.value());
     out.gauge(
         "mesh_ingress_bound_used",

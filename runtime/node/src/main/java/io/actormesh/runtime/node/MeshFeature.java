@@ -88,16 +88,16 @@ record MeshFeature(
     long reachable = view.members().stream().filter(member -> member.reachable()).count();
     out.gauge(
         "mesh_cluster_majority",
-        "Whether this node is part of a majority of its mesh (1) or not (0).",
+        "1 if this node is part of a majority of its mesh.",
         view.selfMember().isPresent() && !membership.lacksMajority());
     out.gauges(
         "mesh_cluster_members",
-        "Number of members that this node knows, including itself.",
+        "Number of `reachable` and `unreachable` members that this node knows, including itself.",
         "state",
         Map.of("reachable", reachable, "unreachable", view.members().size() - reachable));
     out.gauge(
         "mesh_cluster_duplicate",
-        "Whether this node detects a second mesh with the same name (1) or not (0).",
+        "1 if this node detects a second mesh with the same name.",
         membership.detectsDuplicateMesh());
   }
 
@@ -111,15 +111,15 @@ record MeshFeature(
         out -> {
           out.gauge(
               "mesh_cluster_certificate_expiry_seconds",
-              "Expiry time of the cluster certificate, in seconds since the Unix epoch.",
+              "Unix time at which the certificate for cluster traffic and links expires.",
               credentials.current().expiry().orElseThrow().getEpochSecond());
           out.gauge(
               "mesh_cluster_certificate_stale",
-              "Whether the certificate files have changed but could not be loaded (1) or not (0).",
+              "1 if the certificate files have changed but could not be loaded.",
               credentials.isStale());
           out.counter(
               "mesh_cluster_certificate_reloads",
-              "Number of times the cluster certificate has been reloaded.",
+              "Number of reloads of the cluster certificate or the certificate authorities.",
               credentials.reloads());
         });
   }

@@ -61,29 +61,29 @@ public final class ServiceDirectory {
       for (ServiceEntry service : entry.services().values()) {
         service
             .instances()
-            .forEach(
-                instance ->
-                    writeMetrics(entry.node(), instance, out.with("service", service.service())));
+            .forEach(instance -> writeMetrics(entry.node(), service.service(), instance, out));
       }
     }
   }
 
   private static void writeMetrics(
-      NodeDescriptor node, InstanceEntry instance, MetricWriter service) {
+      NodeDescriptor node, String service, InstanceEntry instance, MetricWriter writer) {
     Map<String, String> labels = new TreeMap<>(node.labels());
     labels.putAll(instance.labels());
-    MetricWriter out = service;
+    MetricWriter out = writer;
     for (Map.Entry<String, String> label : labels.entrySet()) {
       // The prefix prevents collisions with the built-in labels and with reserved names.
       String name = label.getKey().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "_");
       out = out.with("label_" + name, label.getValue());
     }
-    out.with("endpoint", node.name() + "/" + instance.id())
+    out.with("service", service)
+        .with("endpoint", node.name() + "/" + instance.id())
         .with("zone", node.zone())
         .with("version", node.version())
         .info(
             "mesh_endpoint",
-            "Version, zone and labels of each hosted instance. The value is always 1.");
+            "Attributes of each hosted instance, for joins, with a `label_<name>` for each of"
+                + " its labels. The value is always 1.");
   }
 
   private static ServiceEndpoint describe(String service, Endpoint endpoint) {

@@ -29,10 +29,12 @@ record StreamQuotaFeature(Membership membership, QuotaNode quotas, StreamThrottl
         quota.clusterPerSecond());
     out.gauge(
         "mesh_stream_quota_share",
-        "Share of the quota allocated to this node, in permits per second.",
+        "This node's share of the quota, in permits per second. An idle node reports its equal share.",
         quota.sharePerSecond());
     out.counter(
-        "mesh_stream_quota_permits", "Number of permits granted on this node.", quota.granted());
+        "mesh_stream_quota_permits",
+        "Number of permits granted on this node, which is the total cost of the elements.",
+        quota.granted());
     out.gauge(
         "mesh_stream_quota_conflict",
         "1 while another node declares a different rate or burst.",

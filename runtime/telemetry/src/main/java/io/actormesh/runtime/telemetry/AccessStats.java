@@ -46,7 +46,7 @@ public final class AccessStats {
                     .with("dry_run", denied.dryRun())
                     .counter(
                         "mesh_access_denied",
-                        "Number of calls denied by the access rules of a policy.",
+                        "Number of calls denied by access rules. Calls whose `dry_run` is `true` were counted but allowed.",
                         count));
   }
 }

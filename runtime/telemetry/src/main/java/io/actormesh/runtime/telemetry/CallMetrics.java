@@ -319,16 +319,16 @@ public final class CallMetrics implements Metered {
     allEdges.forEach(edge -> edge.writeMetrics(out));
     out.gauge(
         "mesh_edges",
-        "Number of tracked edges (combinations of caller, operation and endpoint).",
+        "Number of tracked edges (combinations of caller, service, operation and endpoint).",
         allEdges.size());
     out.counter(
         "mesh_edges_folded",
-        "Number of times that an edge was not tracked because the edge limit was reached.",
+        "Number of times that an edge was not tracked because of `telemetry.max-edges`.",
         edgeOverflows);
     instances().forEach(instance -> instance.writeMetrics(out));
     out.counters(
         "mesh_host_refused",
-        "Number of calls rejected before an instance was selected, by reason.",
+        "Number of calls rejected before an instance was selected, by refusal reason.",
         "reason",
         hostRejections());
     links().forEach(link -> link.writeMetrics(out));
@@ -352,31 +352,32 @@ public final class CallMetrics implements Metered {
     all.forEach(route -> route.writeMetrics(out));
     out.counters(
         "mesh_ingress_limited",
-        "Number of requests rejected by an ingress limit, by failure code.",
+        "Number of requests rejected by an ingress limit. `code` is `MESH-INGRESS-LIMIT`,"
+            + " `MESH-STREAM-LIMIT` or, for the byte rate, `MESH-RATE-LIMIT`.",
         "code",
         ingressLimited());
     out.counters(
         "mesh_ingress_rejections",
-        "Number of requests rejected because of their credentials, by reason.",
+        "Number of requests rejected because of their credentials or their HTTP framing.",
         "reason",
         ingressRejections.sums());
     out.counters(
         "mesh_ingress_connections_cut",
-        "Number of connections aborted by the ingress, by reason.",
+        "Number of connections aborted by the ingress.",
         "reason",
         ingressAborts.sums());
   }
 
   private static void writeMetrics(MemoryUsage usage, MetricWriter node) {
     MetricWriter out = node.with("budget", usage.budget());
-    out.gauge("mesh_memory_budget_bytes", "Size of the memory budget, in bytes.", usage.limit());
     out.gauge(
-        "mesh_memory_budget_used_bytes",
-        "Current usage of the memory budget, in bytes.",
-        usage.used());
+        "mesh_memory_budget_bytes",
+        "Size of a memory budget: `request-bodies`, `ingress-buffers`, `hosted-calls` or `link-buffers`.",
+        usage.limit());
+    out.gauge("mesh_memory_budget_used_bytes", "Current usage of the memory budget.", usage.used());
     out.gauge(
         "mesh_memory_budget_peak_bytes",
-        "Peak usage of the memory budget since startup, in bytes.",
+        "Peak usage of the memory budget since startup.",
         usage.peak());
     out.counter(
         "mesh_memory_budget_exceeded",

@@ -21,8 +21,14 @@ public record CallerLimitsSnapshot(
 
   void writeMetrics(MetricWriter node) {
     MetricWriter out = node.with("service", service);
-    out.gauge("mesh_calls_waiting", "Number of calls waiting for an endpoint.", waiting);
-    out.counter("mesh_retries", "Number of retries charged to the retry budget.", retries);
+    out.gauge(
+        "mesh_calls_waiting",
+        "Number of calls that wait because no endpoint is available or their target is moving.",
+        waiting);
+    out.counter(
+        "mesh_retries",
+        "Number of retries charged to the retry budget, excluding hedges and calls rerouted from a draining node.",
+        retries);
     out.counter(
         "mesh_retries_refused",
         "Number of retries skipped because the retry budget was exhausted.",

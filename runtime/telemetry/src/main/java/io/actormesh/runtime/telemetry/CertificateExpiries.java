@@ -39,7 +39,8 @@ public final class CertificateExpiries {
                 out.with("certificate", purpose)
                     .gauge(
                         "mesh_certificate_expiry_seconds",
-                        "Expiry time of a certificate on which a port depends, in seconds since the Unix epoch.",
+                        "Unix time at which a certificate expires: `cluster and link`, `cluster CA`,"
+                            + " `ingress`, `admin port` or `<cluster> client CA`.",
                         expiry.getEpochSecond()));
   }
 }

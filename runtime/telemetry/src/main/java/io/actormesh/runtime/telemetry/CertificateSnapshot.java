@@ -16,15 +16,15 @@ public record CertificateSnapshot(Instant expiry, long reloads, boolean stale) {
   public void writeIngressMetrics(MetricWriter out) {
     out.gauge(
         "mesh_ingress_certificate_expiry_seconds",
-        "Expiry time of the ingress certificate, in seconds since the Unix epoch.",
+        "Unix time at which the ingress certificate expires.",
         expiry.getEpochSecond());
     out.gauge(
         "mesh_ingress_certificate_stale",
-        "Whether the certificate files have changed but could not be loaded (1) or not (0).",
+        "1 if the certificate files have changed but could not be loaded.",
         stale);
     out.counter(
         "mesh_ingress_certificate_reloads",
-        "Number of times the ingress certificate has been reloaded.",
+        "Number of reloads of the ingress certificate.",
         reloads);
   }
 }

@@ -60,22 +60,31 @@ public record EdgeSnapshot(
             .with("endpoint", id.endpoint());
     Map<String, Long> outcomes = new HashMap<>(Map.of("OK", calls() - failed()));
     failures.forEach((code, count) -> outcomes.put(code.code(), count));
-    out.counters("mesh_calls", "Number of completed calls, by outcome.", "outcome", outcomes);
+    out.counters(
+        "mesh_calls",
+        "Number of completed attempts. `outcome` is `OK` or an error code.",
+        "outcome",
+        outcomes);
     out.histogram(
         "mesh_call_duration_seconds",
-        "Duration of calls to an endpoint, including failed calls, in seconds.",
+        "Time from the selection of the endpoint to the completion of the call, including failed calls.",
         latency,
         latencyNanos / 1e9);
     out.gauge("mesh_calls_in_flight", "Number of calls in flight.", inFlight());
     out.counter(
-        "mesh_call_request_bytes", "Total size of encoded requests, in bytes.", requestBytes);
-    out.counter("mesh_call_reply_bytes", "Total size of encoded replies, in bytes.", replyBytes);
+        "mesh_call_request_bytes",
+        "Total size of encoded requests. Calls within one process are not encoded.",
+        requestBytes);
+    out.counter("mesh_call_reply_bytes", "Total size of encoded replies.", replyBytes);
     if (streams.opened() > 0) {
       out.gauge(
-          "mesh_call_streams_open", "Number of open request and reply streams.", streams.open());
+          "mesh_call_streams_open",
+          "Number of open request and reply streams, which the load balancer does not count as load.",
+          streams.open());
       out.counters(
           "mesh_call_streams",
-          "Number of terminated streams, by outcome.",
+          "Number of terminated streams. `outcome` is `OK` or an error code, which is"
+              + " `MESH-CANCELLED` if the reader canceled.",
           "outcome",
           streams.ended());
       out.counter(

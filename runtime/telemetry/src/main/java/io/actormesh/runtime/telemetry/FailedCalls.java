@@ -129,7 +129,7 @@ public final class FailedCalls {
                 .with("code", key.code())
                 .counter(
                     "mesh_calls_failed",
-                    "Number of calls that failed after all attempts, by failure code.",
+                    "Number of calls that failed after all attempts. Beyond 400 label combinations, `caller` is empty.",
                     counter.count));
   }
 

@@ -58,12 +58,12 @@ public record HostSnapshot(
     out.counter("mesh_instance_started", "Number of calls started.", started());
     out.histogram(
         "mesh_instance_queue_wait_seconds",
-        "Time spent in the queue by started calls, in seconds.",
+        "Time spent in the queue by started calls.",
         queueWait,
         queueWaitNanos / 1e9);
     out.histogram(
         "mesh_instance_service_time_seconds",
-        "Time spent processing calls, in seconds.",
+        "Time from the start of a call to its reply or failure.",
         serviceTime,
         serviceTimeNanos / 1e9);
     out.counter(
@@ -72,14 +72,14 @@ public record HostSnapshot(
         errors);
     out.counter(
         "mesh_instance_restarts",
-        "Number of times the instance was restarted after a failure.",
+        "Number of restarts after the instance failed or stopped.",
         restarts);
     rejected.forEach(
         (priority, counts) ->
             out.with("priority", priority.name())
                 .counters(
                     "mesh_instance_refused",
-                    "Number of calls that were rejected or failed without a reply, by reason.",
+                    "Number of calls that were rejected or failed without a reply, by refusal reason.",
                     "reason",
                     counts));
     shadowRejected.forEach(
@@ -87,19 +87,21 @@ public record HostSnapshot(
             out.with("priority", priority.name())
                 .counters(
                     "mesh_instance_spared",
-                    "Number of calls that a limit would have rejected but shadow mode admitted.",
+                    "Number of calls that exceeded a limit in shadow mode. `reason` is `overload`.",
                     "reason",
                     counts));
     out.counters(
         "mesh_instance_dropped",
-        "Number of dropped replies and one-way calls, by reason.",
+        "Number of dropped replies and one-way calls. `reason` is `SECOND_REPLY`,"
+            + " `LATE_REPLY` (the call had already failed) or `ABANDONED` (a one-way call was"
+            + " lost with its instance).",
         "reason",
         drops);
     out.gauge(
         "mesh_instance_streams_open", "Number of open request and reply streams.", streams.open());
     out.counters(
         "mesh_instance_streams",
-        "Number of terminated streams, by outcome.",
+        "Number of terminated streams. `outcome` is `OK` or a stream fault.",
         "outcome",
         streams.ended());
     out.counter(

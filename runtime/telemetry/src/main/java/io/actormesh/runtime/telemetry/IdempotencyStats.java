@@ -83,12 +83,14 @@ public final class IdempotencyStats {
         out.with("result", result.name().toLowerCase(Locale.ROOT))
             .counter(
                 "mesh_deduplicated_calls",
-                "Number of served calls to deduplicated operations, by result.",
+                "Number of served calls to deduplicated operations. `result` is `executed` for a"
+                    + " first call, `replayed`, `key_reused`, `key_in_use` or `reply_lost` for a repeat,"
+                    + " or `lookup_failed`.",
                 each.count(result));
       }
       out.counter(
           "mesh_deduplicated_replies_unstored",
-          "Number of first replies that could not be stored for repeated calls.",
+          "Number of first replies that were sent but could not be stored for repeats. The node's log has the cause.",
           each.unstoredReplies());
     }
   }

@@ -50,7 +50,7 @@ public final class IngressStats {
     LatencyDistribution latency = durations.distribution();
     out.counters(
         "mesh_ingress_requests",
-        "Number of completed requests, by route and HTTP status code.",
+        "Number of completed requests. `status` is 499 if the client canceled the request.",
         "status",
         statuses());
     out.gauge(
@@ -59,7 +59,7 @@ public final class IngressStats {
         Math.max(0, received.sum() - latency.count()));
     out.histogram(
         "mesh_ingress_request_duration_seconds",
-        "Time from receiving a request to sending its response, in seconds.",
+        "Time from receiving a request to sending its response, or to the start of a streamed response.",
         latency,
         durations.sumNanos() / 1e9);
     streams.writeMetrics(out);

@@ -51,11 +51,10 @@ public final class IngressStreamStats {
           "mesh_ingress_streams_open",
           "Number of open streams.",
           Math.max(0, totalOpened - totalEnded));
-      out.counters(
-          "mesh_ingress_streams", "Number of terminated streams, by outcome.", "outcome", ends);
+      out.counters("mesh_ingress_streams", "Number of terminated streams.", "outcome", ends);
       out.counters(
           "mesh_ingress_stream_elements",
-          "Number of stream elements, by direction.",
+          "Number of stream elements sent to clients (`out`) and received from them (`in`).",
           "direction",
           Map.of("out", sent, "in", received));
     }

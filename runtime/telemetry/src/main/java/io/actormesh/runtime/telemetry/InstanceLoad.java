@@ -49,7 +49,7 @@ public record InstanceLoad(
     out.gauge("mesh_instance_queued", "Number of calls in the instance's queue.", queued);
     out.gauge(
         "mesh_instance_queue_age_seconds",
-        "Age of the oldest queued call, in seconds.",
+        "Age of the oldest queued call. A rising value is an early sign of overload.",
         queueAgeNanos / 1e9);
     out.gauge(
         "mesh_instance_in_progress",
@@ -57,17 +57,19 @@ public record InstanceLoad(
         inProgress);
     out.gauge(
         "mesh_instance_overload_level",
-        "Number of priority sublevels (out of 512) that callers should shed.",
+        "Number of priority sublevels (out of 512, lowest first) that callers should shed.",
         overloadLevel);
     out.gauges(
         "mesh_instance_limit",
-        "Current maximum number of queued and running calls. Absent while no limit is in effect.",
+        "Current maximum number of queued and running calls, summed over the limited"
+            + " operations. The algorithms `auto` and `adaptive` report it only during overload,"
+            + " and `fixed` never does.",
         "priority",
         limits);
     if (actors > 0) {
       out.gauge(
           "mesh_instance_actors",
-          "Number of entities of a keyed service that are in memory.",
+          "Number of entities in memory. Absent if there are none.",
           actors);
     }
     for (HardLimitUsage bound : bounds) {

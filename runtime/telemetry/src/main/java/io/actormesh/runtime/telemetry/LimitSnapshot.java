@@ -37,7 +37,10 @@ public record LimitSnapshot(
   /** Writes the metrics of a client-side limit. */
   public void writeCallerMetrics(MetricWriter service) {
     MetricWriter out = service.with("limit", limit);
-    out.gauge("mesh_caller_limit", "Current value of a client-side limit.", value);
+    out.gauge(
+        "mesh_caller_limit",
+        "Current value of a client-side limit, or 0 if it is not in effect.",
+        value);
     out.gauge(
         "mesh_caller_in_flight",
         "Number of calls in flight, as tracked by a client-side limit.",
@@ -49,14 +52,17 @@ public record LimitSnapshot(
         refused);
     out.counters(
         "mesh_caller_spared",
-        "Number of calls that a client-side limit would have rejected but shadow mode allowed.",
+        "Number of calls that exceeded a client-side limit in shadow mode.",
         "priority",
         spared);
   }
 
   void writeServerMetrics(MetricWriter service) {
     MetricWriter out = service.with("limit", limit);
-    out.gauge("mesh_served_limit", "Current value of a server-side limit.", value);
+    out.gauge(
+        "mesh_served_limit",
+        "Current value of a server-side limit, in calls per second or calls in flight.",
+        value);
     out.gauge(
         "mesh_served_in_flight",
         "Number of calls in flight, as tracked by a server-side limit.",
@@ -68,7 +74,7 @@ public record LimitSnapshot(
         refused);
     out.counters(
         "mesh_served_spared",
-        "Number of calls that a server-side limit would have rejected but shadow mode admitted.",
+        "Number of calls that exceeded a server-side limit in shadow mode.",
         "priority",
         spared);
   }

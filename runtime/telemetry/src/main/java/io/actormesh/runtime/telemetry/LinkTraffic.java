@@ -75,7 +75,7 @@ public final class LinkTraffic {
         callerDisconnects);
     out.counters(
         "mesh_link_dropped",
-        "Number of frames and call results dropped by links, by reason.",
+        "Number of dropped frames and call results, usually of calls that had already ended.",
         "reason",
         drops.sums());
     sentStreams.writeMetrics(out.with("direction", "sent"));

@@ -5,8 +5,11 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The receiver of the metrics that share some labels. Names must be string literals, because a test
- * compares them with {@code docs/reference/metrics.md}.
+ * The receiver of the metrics that share some labels.
+ *
+ * <p>{@code MetricsPageTest} generates {@code docs/reference/metrics.md} from the sources, so names
+ * and help texts must be string literals. Outside this module, it finds only the labels that are
+ * added in the method that writes the metric.
  */
 public final class MetricWriter {
 

@@ -48,7 +48,9 @@ public final class OutputStats {
     out.with("output", name)
         .counters(
             "mesh_output_records",
-            "Number of spans and access log lines, by export result.",
+            "Number of records of each enabled output, `spans` or `access-log`. `result` is"
+                + " `written`, `dropped` (the queue was full) or `failed` (the destination rejected"
+                + " the record).",
             "result",
             Map.of("written", written, "dropped", dropped, "failed", failed));
   }

@@ -35,21 +35,20 @@ public final class PersistenceStats {
       MetricWriter out = node.with("service", service);
       out.counters(
           "mesh_state_writes",
-          "Number of writes by persistent actors, by result.",
+          "Number of writes by persistent actors, each including the snapshot that it"
+              + " triggers. `result` is `success` or `failure`.",
           "result",
           writes.byResult());
       out.counter(
-          "mesh_state_write_seconds",
-          "Time spent in successful writes, in seconds.",
-          writes.nanos() / 1e9);
+          "mesh_state_write_seconds", "Time spent in successful writes.", writes.nanos() / 1e9);
       out.counters(
           "mesh_state_recoveries",
-          "Number of recoveries of persistent actors, by result.",
+          "Number of recoveries of persistent actors. `result` is `success` or `failure`.",
           "result",
           recoveries.byResult());
       out.counter(
           "mesh_state_recovery_seconds",
-          "Time spent in successful recoveries, in seconds.",
+          "Time spent in successful recoveries.",
           recoveries.nanos() / 1e9);
     }
   }

@@ -35,10 +35,16 @@ public record QuotaSnapshot(
         rate);
     out.gauge(
         "mesh_quota_share",
-        "Share of the quota allocated to this node, in calls per second.",
+        "This node's share of the quota, in calls per second, summed over all keys.",
         share);
     out.gauge("mesh_quota_keys", "Number of recently active quota keys.", keys);
-    out.counter("mesh_quota_admitted", "Number of calls admitted by the quota.", admitted);
-    out.counter("mesh_quota_refused", "Number of calls that exceeded the quota.", refused);
+    out.counter(
+        "mesh_quota_admitted",
+        "Number of calls that the quota admitted. Another limit may have rejected them afterward.",
+        admitted);
+    out.counter(
+        "mesh_quota_refused",
+        "Number of calls that exceeded the quota, including those admitted in shadow mode.",
+        refused);
   }
 }

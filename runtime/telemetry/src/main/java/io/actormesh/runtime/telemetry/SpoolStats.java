@@ -10,7 +10,10 @@ public record SpoolStats(long usedBytes, long maxBytes, long rejections) {
   /** Writes the metrics of the ingress's spool. */
   public void writeMetrics(MetricWriter out) {
     out.gauge("mesh_ingress_spool_used_bytes", "Size of the uploaded files on disk.", usedBytes);
-    out.gauge("mesh_ingress_spool_budget_bytes", "Disk budget for uploaded files.", maxBytes);
+    out.gauge(
+        "mesh_ingress_spool_budget_bytes",
+        "Disk budget for uploaded files (`ingress.spool.max-size`).",
+        maxBytes);
     out.counter(
         "mesh_ingress_spool_rejections",
         "Number of uploads that did not fit in the disk budget or could not be written.",

@@ -42,11 +42,11 @@ public final class StreamTraffic {
         open);
     out.counter(
         "mesh_link_stream_elements", "Number of stream elements sent or received.", elements);
-    out.counter(
-        "mesh_link_stream_bytes",
-        "Total size of stream elements sent or received, in bytes.",
-        bytes);
+    out.counter("mesh_link_stream_bytes", "Total size of stream elements sent or received.", bytes);
     out.counters(
-        "mesh_link_stream_ends", "Number of terminated streams, by outcome.", "end", ends.sums());
+        "mesh_link_stream_ends",
+        "Number of terminated streams. `end` is `COMPLETED` or a stream fault.",
+        "end",
+        ends.sums());
   }
 }

@@ -80,12 +80,14 @@ public final class MirrorStats {
   }
 
   /** Writes the counters. */
-  public void writeMetrics(MetricWriter out) {
-    out.counters(
-        "mesh_mirrored",
-        "Number of mirrored calls, by the result of the comparison with the original call.",
-        "result",
-        Map.of("same", same, "different", different, "failed", failed, "shed", shed));
+  public void writeMetrics(String service, MetricWriter out) {
+    out.with("service", service)
+        .counters(
+            "mesh_mirrored",
+            "Number of mirrored calls. `result` is `same`, `different`, `failed` (only the"
+                + " mirrored call failed) or `shed` (too many were in flight).",
+            "result",
+            Map.of("same", same, "different", different, "failed", failed, "shed", shed));
   }
 
   private void addMismatch(MirroredCall call, List<String> differences) {

@@ -30,7 +30,7 @@ class MirrorStatsTest {
     stats.recordDropped();
     assertThat(stats.tryAcquire()).isTrue();
     assertThat(stats.tryAcquire()).isFalse();
-    Metered metrics = stats::writeMetrics;
+    Metered metrics = out -> stats.writeMetrics("stock", out);
     assertThat(metrics.samples())
         .extracting(sample -> sample.labels().get("result") + " " + sample.value())
         .containsOnly("same 1.0", "different 0.0", "failed 1.0", "shed 3.0");

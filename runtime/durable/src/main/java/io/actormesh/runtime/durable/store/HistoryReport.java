@@ -92,7 +92,7 @@ public final class HistoryReport {
   public synchronized void writeMetrics(MetricWriter out) {
     out.counters(
         "mesh_state_history_changes",
-        "Number of times that the database may have lost commits, by cause.",
+        "Number of times that the database may have lost commits. `cause` is `promotion` or `restore`.",
         "cause",
         counts);
   }

@@ -104,7 +104,8 @@ final class SnapshotFindings {
             .with("result", outcome.name().toLowerCase(Locale.ROOT))
             .counter(
                 "mesh_state_verifications",
-                "Number of entities whose snapshots were compared with their events, by result.",
+                "Number of entities whose snapshots were compared with their events. `result` is"
+                    + " `equal`, `different` or `unverifiable`.",
                 counts.getOrDefault(outcome, 0L));
       }
     }

@@ -67,12 +67,14 @@ public final class ConsumerMetrics {
       MetricWriter out = node.with("consumer", stats.name()).with("service", stats.service());
       out.counters(
           "mesh_consumer_deliveries",
-          "Number of event deliveries, by outcome.",
+          "Number of event deliveries. `outcome` is `success` or `failure`, which counts"
+              + " each failed attempt, including timeouts and unreadable events.",
           "outcome",
           Map.of("success", stats.delivered(), "failure", stats.failures()));
       out.histogram(
           "mesh_consumer_delay_seconds",
-          "Time from the write of an event until the consumer has handled it, in seconds.",
+          "Time from the write of an event until the consumer has handled it, including"
+              + " retries. The resolution is 1 ms.",
           stats.delays().distribution(),
           stats.delays().sumSeconds());
       out.gauge(
@@ -120,11 +122,12 @@ public final class ConsumerMetrics {
       MetricWriter out = node.with("consumer", status.name()).with("service", status.service());
       out.gauge(
           "mesh_consumer_pending_events",
-          "Number of pending events in the whole mesh.",
+          "Number of pending events in the whole mesh. Counting stops at two million rows.",
           status.pendingEvents());
       out.gauge(
           "mesh_consumer_oldest_pending_seconds",
-          "Age of the oldest pending event in the whole mesh, in seconds.",
+          "Age of the oldest pending event in the whole mesh, or 0. An event in a lane"
+              + " counts only after repeated failures.",
           status.oldestPendingAge(now).toMillis() / 1e3);
       out.gauge(
           "mesh_consumer_failing_keys",
@@ -132,18 +135,19 @@ public final class ConsumerMetrics {
           status.parkedKeys());
       out.gauge(
           "mesh_consumer_nodes",
-          "Number of nodes that run the consumer.",
+          "Number of nodes in the whole mesh that run the consumer.",
           status.runningOn().size());
       WorkflowIndex.Counts instances = status.instances();
       if (instances != null) {
         MetricWriter workflow = node.with("workflow", status.service());
         workflow.gauge(
             "mesh_workflow_running_instances",
-            "Number of unfinished instances in the whole mesh, except the failed ones.",
+            "Number of unfinished instances in the whole mesh, except the failed ones. It is"
+                + " a lower bound beyond five million instances, including the retained ones.",
             instances.running());
         workflow.gauge(
             "mesh_workflow_stuck_instances",
-            "Number of instances in the whole mesh whose step is missing or keeps failing.",
+            "Number of instances in the whole mesh whose step is missing or is still failing after 1 minute.",
             instances.stuck());
         workflow.gauge(
             "mesh_workflow_failed_instances",
@@ -154,7 +158,8 @@ public final class ConsumerMetrics {
       if (lanes != null) {
         out.gauge(
             "mesh_lanes_waiting_jobs",
-            "Number of jobs in the whole mesh that wait for their turn in a lane.",
+            "Number of jobs that wait for their turn in any lane. An instance that waits for"
+                + " a scheduled retry is not in its lane.",
             lanes.waiting());
         out.gauge(
             "mesh_lanes_running_jobs",
