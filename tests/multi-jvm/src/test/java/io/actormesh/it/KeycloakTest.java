@@ -53,7 +53,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands and settings of {@code docs/how-to/secure-the-ingress.md} against a real Keycloak. */
+/**
+ * Runs the commands and settings of {@code docs/how-to/secure-the-ingress.md} against a real
+ * Keycloak.
+ */
 @Tag("full")
 class KeycloakTest {
 
@@ -280,10 +283,11 @@ class KeycloakTest {
     await().atMost(TIMEOUT).until(() -> call(ingress, "browse", token).statusCode() == 401);
   }
 
-  /** Returns the concatenated code blocks of the page that start with the given text. */
+  /** Returns the concatenated code blocks about Keycloak that start with the given text. */
   private static String blocks(String start) throws IOException {
+    String page = Files.readString(ModuleFiles.path("../../docs/how-to/secure-the-ingress.md"));
     return Pattern.compile("(?ms)^```\\w+\\n(.*?)^```$")
-        .matcher(Files.readString(ModuleFiles.path("../../docs/how-to/secure-the-ingress.md")))
+        .matcher(page.substring(page.indexOf("## Authentication with Keycloak")))
         .results()
         .map(block -> block.group(1))
         .filter(block -> block.startsWith(start))

@@ -8,6 +8,13 @@ import java.util.concurrent.CompletionStage;
 /**
  * The application's authentication of HTTP and gRPC requests. Access rules, limits per caller,
  * idempotency keys and services use its result.
+ *
+ * <p>Requests with the same kind of credentials share 32 of at most 512 threads. To check open
+ * streams, the node calls the authenticator again once per minute, for at most eight streams
+ * concurrently.
+ *
+ * <p>A token from one of the locations in {@code ingress.auth.browser} arrives as {@code
+ * Authorization: Bearer}. Hash a token before you use it as an entity key, whose length is limited.
  */
 @FunctionalInterface
 public interface HttpAuthenticator {
