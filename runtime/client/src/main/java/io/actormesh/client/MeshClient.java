@@ -128,6 +128,11 @@ public final class MeshClient {
      * Sets the HTTP client, for example to configure TLS or a proxy. Set a proxy's password with
      * {@code header("Proxy-Authorization", value)}.
      *
+     * <p>For {@code https} URLs, also start the JVM with {@code
+     * -Djdk.http.auth.tunneling.disabledSchemes=}, or the JDK omits Basic credentials. A proxy's
+     * 407 fails the call with {@code MESH-UNAUTHENTICATED} as not started. With an {@code
+     * Authenticator}, the JDK may omit the token.
+     *
      * @throws IllegalArgumentException if it follows redirects, which could reveal credentials, or
      *     has an {@link java.net.Authenticator}
      */

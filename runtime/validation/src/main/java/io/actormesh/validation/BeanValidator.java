@@ -8,7 +8,33 @@ import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.function.Function;
 
-/** Validates messages with Hibernate Validator. Thread-safe. */
+/**
+ * Validates messages with Hibernate Validator. Thread-safe.
+ *
+ * <p>At startup, a node logs a warning for each constraint that it will not enforce. The causes
+ * are:
+ *
+ * <ul>
+ *   <li>This module is missing, the constraint is from {@code javax.validation}, or its group is
+ *       not validated.
+ *   <li>No {@code @Valid} reaches the type. Objects in a collection need it even in a stream, as in
+ *       {@code Source<List<@Valid Line>, NotUsed>}.
+ *   <li>The constraint is on a parameter, a static field, an array element or a method that is not
+ *       a getter. In Kotlin, use {@code @field:}.
+ *   <li>The constraint is on the reply reference, the type has no validator or value extractor, or
+ *       the validator cannot be initialized. The node then ignores all annotations of that member,
+ *       or all class-level constraints, and enforces the rest.
+ *   <li>The provider rejects the class, as for an invalid {@code @GroupSequence}. The operation's
+ *       requests are then not validated.
+ * </ul>
+ *
+ * <p>That check does not cover the elements of a container with a custom {@code ValueExtractor}.
+ *
+ * <p>The OpenAPI document lists the standard constraints that JSON Schema can express. A type has
+ * one schema, so a constraint appears only if every exposed request with that type enforces it.
+ * Constraints on map keys, on the element type of a {@code Source} and within composed constraints
+ * are enforced but not listed.
+ */
 public final class BeanValidator implements MessageValidator {
 
   private final Function<Exclusions, Provider> providers;

@@ -2,7 +2,6 @@ package io.actormesh.manual;
 
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNodeBuilder;
-import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The code of docs/how-to/error-responses.md. */
@@ -26,13 +25,5 @@ final class ErrorResponsesSnippets {
     node.errorResponses(
         ApiError.class,
         failure -> failure.respond(failure.status(), new ApiError(failure.detail())));
-  }
-
-  void map(MeshNodeBuilder node) {
-    node.errorResponses(
-        failure ->
-            failure.fieldErrors().isEmpty()
-                ? failure.respond(failure.status(), Map.of("message", failure.detail()))
-                : failure.respond(422, Map.of("invalid", failure.fieldErrors())));
   }
 }

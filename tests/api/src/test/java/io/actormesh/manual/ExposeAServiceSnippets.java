@@ -41,21 +41,20 @@ final class ExposeAServiceSnippets {
   }
 
   MeshNodeBuilder customRoutes(MeshNodeBuilder node) {
-    return node.expose(Greeter.CONTRACT, http -> http.get("/greet/{name}", Greeter.Greet.class))
-        .expose(
-            Users.CONTRACT,
-            http ->
-                http.post(
-                        "/users",
-                        CreateUser.class,
-                        route ->
-                            route
-                                .body("user")
-                                .requestHeader("X-Tenant", "tenant")
-                                .status(201)
-                                .status(NameTaken.class, 409)
-                                .responseHeader("Location", "/users/{request.user.name}"))
-                    .get("/users/{name}", GetUser.class, route -> route.notFoundIfEmpty("user"))
-                    .delete("/users/{name}", DeleteUser.class, route -> route.errorStatus(404)));
+    return node.expose(
+        Users.CONTRACT,
+        http ->
+            http.post(
+                    "/users",
+                    CreateUser.class,
+                    route ->
+                        route
+                            .body("user")
+                            .requestHeader("X-Tenant", "tenant")
+                            .status(201)
+                            .status(NameTaken.class, 409)
+                            .responseHeader("Location", "/users/{request.user.name}"))
+                .get("/users/{name}", GetUser.class, route -> route.notFoundIfEmpty("user"))
+                .delete("/users/{name}", DeleteUser.class, route -> route.errorStatus(404)));
   }
 }

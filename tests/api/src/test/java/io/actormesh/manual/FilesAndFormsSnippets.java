@@ -32,13 +32,7 @@ final class FilesAndFormsSnippets {
   record Part(long size, int version, byte[] data) {}
 
   record Play(String name, long offset, ActorRef<Source<Part, NotUsed>> replyTo)
-      implements Command {
-    Play {
-      if (offset < 0) {
-        throw new IllegalArgumentException("offset: " + offset + " (expected: >= 0)");
-      }
-    }
-  }
+      implements Command {}
 
   record Page(int version, Instant changed, String text) {}
 

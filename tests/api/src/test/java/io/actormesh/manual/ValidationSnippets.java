@@ -6,9 +6,7 @@ import jakarta.validation.constraints.NotEmpty;
 import jakarta.validation.constraints.Positive;
 import java.util.List;
 import org.apache.pekko.Done;
-import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.stream.javadsl.Source;
 
 /** The code of docs/how-to/expose-a-service.md#bean-validation. */
 final class ValidationSnippets {
@@ -18,8 +16,4 @@ final class ValidationSnippets {
   record Line(@NotBlank String name, @Positive int quantity) {}
 
   record Order(@NotEmpty List<@Valid Line> lines, ActorRef<Done> replyTo) implements Command {}
-
-  record Import(Source<Line, NotUsed> lines, ActorRef<Done> replyTo) implements Command {}
-
-  record Tag(Source<@NotBlank String, NotUsed> tags, ActorRef<Done> replyTo) implements Command {}
 }

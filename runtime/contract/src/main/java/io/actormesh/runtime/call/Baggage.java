@@ -24,6 +24,26 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Baggage also carries the request headers that are propagated only because a rule refers to
  * them. These are not entries, and do not count toward the limits.
+ *
+ * <p>Such a header never causes a rejection, and does not appear in {@link #toMap}, in taps or in
+ * requests to external services. These rules apply to it:
+ *
+ * <ul>
+ *   <li>Credentials, values longer than {@value #MAX_VALUE_LENGTH} characters and values with
+ *       control characters are replaced by a SHA-256 digest. Conditions and keys give the same
+ *       result for the digest as for the value, but {@link #get} returns null. Credentials are the
+ *       headers {@code Authorization}, {@code Proxy-Authorization}, {@code Cookie}, {@code
+ *       X-API-Key}, {@code X-Mesh-Explain} and {@code Mesh-Fault-Authorization}, and the configured
+ *       API key header.
+ *   <li>Rules see the last value of a repeated header. A condition with non-ASCII characters
+ *       matches a header in UTF-8 or ISO-8859-1.
+ *   <li>{@code Content-Length}, {@code Transfer-Encoding}, {@code Mesh-Fault} and {@code
+ *       Mesh-Mirror} are not propagated.
+ *   <li>A call carries at most 64 KiB of these headers, which is more than 180, and omits the rest.
+ * </ul>
+ *
+ * <p>The ingress reads header values as ISO-8859-1, so the bytes 0x80 to 0x9F of UTF-8 text are
+ * control characters.
  */
 public final class Baggage {
 

@@ -24,6 +24,10 @@ import org.apache.pekko.discovery.Lookup;
  * <p>Servers often refuse the questions that they have no records for, such as AAAA or a name with
  * a search domain. An error therefore fails a lookup only if its question has returned records
  * before, or if no question ever has.
+ *
+ * <p>The next name server is queried after an error, a referral or 2 seconds of silence. A
+ * truncated answer is requested again over TCP. An error, or a negative answer without an SOA
+ * record, counts as a TTL of 30 seconds.
  */
 final class DnsLookup {
 

@@ -10,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
  * Resolves the SRV targets whose addresses a response has omitted, which servers do for aliases,
  * for other zones and to save space. A target keeps its previous addresses if its query fails. Only
  * one call may be pending.
+ *
+ * <p>If the name servers have no addresses for a target, the JVM resolves its name.
  */
 final class SrvAddresses {
 

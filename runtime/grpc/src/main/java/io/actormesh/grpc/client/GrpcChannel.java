@@ -45,6 +45,9 @@ public final class GrpcChannel extends Channel {
   /**
    * Returns a channel to a service of the mesh, which does not have to be exposed. Metadata becomes
    * the baggage of the call, except for {@code mesh-entity-key} and {@code idempotency-key}.
+   *
+   * <p>The metadata is limited to 64 KiB, which includes 32 bytes per entry. A call with more fails
+   * with {@code RESOURCE_EXHAUSTED}.
    */
   public static Channel of(ServiceClient<?> service, ActorSystem<?> system) {
     return new GrpcChannel(

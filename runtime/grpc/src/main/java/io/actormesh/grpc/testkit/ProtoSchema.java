@@ -17,6 +17,51 @@ import java.util.List;
  * ProtoSchema.of(Orders.CONTRACT).assertCanServe(Path.of("src/test/resources/orders.proto"));
  * }</pre>
  *
+ * <h2>Methods</h2>
+ *
+ * <ul>
+ *   <li>The request of a unary method is {@code <Method>Request}, with one field per component.
+ *   <li>The response is {@code google.protobuf.Empty} for a one-way message, {@code Done} and
+ *       {@code NotUsed}, and {@code T} for {@code StatusReply<T>}.
+ *   <li>A reply of type {@code Source<T, NotUsed>} is a server stream of {@code T}, and such a
+ *       component is a client stream of {@code T}. If the message has other components, the client
+ *       streams {@code <Method>Request} instead, which is a {@code oneof}. Its first message sets
+ *       {@code head}, which has the other components, and each later message sets {@code element}.
+ *   <li>A reply or element that is not a message is wrapped in one, such as {@code LongValue}, with
+ *       the field {@code value}.
+ *   <li>An idempotent operation has {@code option idempotency_level = IDEMPOTENT}.
+ *   <li>Internal operations and those with other actor references have no method.
+ * </ul>
+ *
+ * <h2>Types</h2>
+ *
+ * <ul>
+ *   <li>{@code boolean}, {@code int}, {@code long}, {@code float}, {@code double}, {@code String}
+ *       and {@code byte[]} are {@code bool}, {@code int32}, {@code int64}, {@code float}, {@code
+ *       double}, {@code string} and {@code bytes}.
+ *   <li>{@code byte}, {@code short} and {@code Year} are {@code int32}. A value that is out of
+ *       range is rejected.
+ *   <li>{@code Instant} is {@code google.protobuf.Timestamp}, limited to the years 1 to 9999.
+ *       {@code Duration} is {@code google.protobuf.Duration}, limited to 10,000 years.
+ *   <li>{@code char}, {@code char[]}, {@code BigDecimal}, {@code UUID} and all other values are a
+ *       {@code string} with the same text as in JSON.
+ *   <li>A record or class is a message. A generic type has one message for each list of type
+ *       arguments, such as {@code PageOfLine}.
+ *   <li>An interface or a class with subclasses is a message with a {@code oneof} named {@code
+ *       kind}, which has a field for each subtype.
+ *   <li>An enum's values are prefixed with its name, as in {@code STATE_BOOKED}, and the value 0 is
+ *       {@code STATE_UNSPECIFIED}. An enum that is a message or a subtype is a message with the
+ *       field {@code value}, or without fields if it has one constant.
+ *   <li>An {@code Optional}, a {@code @Nullable} component and a Kotlin parameter with a default
+ *       are {@code optional} fields.
+ *   <li>Lists, sets and other primitive arrays are {@code repeated} fields. A map is a {@code map},
+ *       in which a key that is not a boolean, an integer or a string is a {@code string} with its
+ *       JSON text.
+ *   <li>A collection or {@code Optional} inside another is a wrapper message, such as {@code
+ *       ListOfLine} with the field {@code values}, or {@code OptionalString} with the field {@code
+ *       value}.
+ * </ul>
+ *
  * <h2>Absent fields</h2>
  *
  * <ul>

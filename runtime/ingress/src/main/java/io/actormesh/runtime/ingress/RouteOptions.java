@@ -136,6 +136,29 @@ public final class RouteOptions {
    * checkboxes to the query. Read the stream once, and reply afterward. The rest of the body then
    * has {@code ingress.body-timeout}, and a stream that is still being read fails. If the reply is
    * also a stream, the upload has no minimum rate once the call has started.
+   *
+   * <p>Unknown fields are ignored. The ingress logs the first 32 names of a route once, unless the
+   * message lists them in {@code @JsonIgnoreProperties}, has {@code ignoreUnknown = true}, or
+   * {@code ingress.unknown-input} is {@code ignore}. These fields get 400, because input would be
+   * lost:
+   *
+   * <ul>
+   *   <li>An unknown file.
+   *   <li>A path into a component, such as {@code place.city} or {@code topics[x]}. The names
+   *       {@code topics.x} and {@code topics.y} are ignored instead, because an image button sends
+   *       them.
+   *   <li>A component that the route reads from a header, or from its URL with a different value.
+   *   <li>With {@code unknown-input = reject}, any unknown field in a request without a browser's
+   *       {@code Origin} header.
+   * </ul>
+   *
+   * <p>A text field is UTF-8, or has the charset of its {@code Content-Type}. Invalid text, a name
+   * that is not UTF-8, an encoded part and nested parts get 400. Clients that are built on Netty
+   * therefore need {@code EncoderMode.HTML5} to send several files. Any boundary is accepted, and
+   * lines may end with LF, except that a boundary after a bare LF is content if its part began with
+   * CRLF. A {@code filename*} (RFC 8187) replaces {@code filename}, unless it cannot be decoded or
+   * has a control character, in which case a part without {@code filename} gets 400. Bean
+   * Validation also applies to files and JSON parts.
    */
   @CanIgnoreReturnValue
   public RouteOptions form() {
@@ -182,6 +205,9 @@ public final class RouteOptions {
    *
    * <p>This is needed only for a component that is a stream or a byte array. A {@link FormFile} has
    * its own {@linkplain FormFile#mediaType media type}.
+   *
+   * <p>A type that Pekko HTTP can parse is normalized, so {@code IMAGE/PNG;charset=UTF-8} becomes
+   * {@code image/png}.
    *
    * @param file the component that receives the content
    */
@@ -407,6 +433,8 @@ public final class RouteOptions {
 
   /**
    * Makes browsers save the response as a file, by setting {@code Content-Disposition}.
+   *
+   * <p>Any name is encoded according to RFC 6266.
    *
    * @param template the name of the file, with the same placeholders as in {@link #produces}
    */

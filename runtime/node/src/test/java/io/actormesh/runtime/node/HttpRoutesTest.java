@@ -323,12 +323,13 @@ class HttpRoutesTest {
   @Test
   void manualQuotesCompiledCode() throws Exception {
     String page = Files.readString(Path.of("../../docs/how-to/http-handlers.md"));
+    String section = page.substring(page.indexOf("## Pekko HTTP routes"));
     String source =
         Files.readString(
             ModuleFiles.path("src/test/java/io/actormesh/runtime/node/RoutesPage.java"));
 
-    assertThat(Pattern.compile("```java\n(.*?);?\n```", Pattern.DOTALL).matcher(page).results())
-        .hasSize(4)
+    assertThat(Pattern.compile("```java\n(.*?);?\n```", Pattern.DOTALL).matcher(section).results())
+        .hasSize(2)
         .allSatisfy(
             block ->
                 assertThat(source)

@@ -16,7 +16,24 @@ import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.WorkflowStepScope;
 import org.jspecify.annotations.Nullable;
 
-/** Sends HTTP requests to one external service. Thread-safe. */
+/**
+ * Sends HTTP requests to one external service. Thread-safe.
+ *
+ * <p>A call tries another instance after it has waited 1 second for a connection, or 1.5 times as
+ * long as that instance's previous connection took if that is longer. It does so at most {@code
+ * max-attempts} - 1 times, without using up an attempt, and the connection is still established for
+ * later calls. The timeout of a health check starts when its request is sent.
+ *
+ * <p>A connection takes no further requests once its host name resolves to other addresses, which
+ * the JVM caches for {@code networkaddress.cache.ttl}. If a request times out without any frame
+ * from the server, its HTTP/2 connection is avoided until the server answers a probe. After 20
+ * seconds without an answer, its streams fail with {@code MESH-ENDPOINT-LOST}.
+ *
+ * <p>Each new connection asks the default {@code ProxySelector}, which must not block, for the
+ * server name with {@code https}, and otherwise for the endpoint's address. Cleartext HTTP/1.1
+ * requests are sent to a proxy in absolute form. If the proxy does not respond to {@code CONNECT}
+ * with 200, or the tunnel fails otherwise, the call has not started.
+ */
 public final class ExternalCalls extends DestinationCalls<ExternalExchange, UpstreamResponse> {
   public ExternalCalls(ExternalDestination destination, Clients clients) {
     super(destination, clients);

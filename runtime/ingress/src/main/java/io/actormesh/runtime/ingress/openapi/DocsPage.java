@@ -8,7 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Provides the files of the interactive API documentation page. */
+/**
+ * Provides the files of the interactive API documentation page.
+ *
+ * <p>The page does not store the credentials that a user enters. Its {@code
+ * Content-Security-Policy} forbids framing and other origins, except for requests to the issuer of
+ * a login.
+ */
 public final class DocsPage {
   private static final Map<String, String> FILES =
       Map.of(

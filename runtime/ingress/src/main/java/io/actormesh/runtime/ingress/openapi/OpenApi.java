@@ -16,6 +16,10 @@ import java.util.TreeMap;
  * Generates the OpenAPI 3.1 document of an ingress. Version 3.1 is used because its schemas are
  * standard JSON Schema, which can directly express nullable values, references with descriptions,
  * map keys and base64 strings.
+ *
+ * <p>Routes whose paths differ only in parameter names share one path, which uses the names of the
+ * first route. The GET routes of a streaming operation list the response 101, and a resumable
+ * stream lists the header {@code Last-Event-ID}.
  */
 public final class OpenApi {
   private final ApiInfo info;
