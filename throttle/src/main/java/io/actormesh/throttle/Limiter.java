@@ -8,6 +8,17 @@ package io.actormesh.throttle;
  * <p>The caller passes the current time, in nanoseconds of a monotonic clock, so that a limiter can
  * be tested in virtual time. After a rejection for {@link Decision.Reason#RATE}, a waiting stream
  * stage passes the time at which it should have been woken, which is at most 1 second in the past.
+ *
+ * <p>The stream stages accept other implementations than those of this package, with these
+ * differences:
+ *
+ * <ul>
+ *   <li>A release by a stage wakes the next stream immediately. A release by other code is noticed
+ *       after the retry-after hint, or within 100 ms.
+ *   <li>Streams take turns only if they have the same caller.
+ *   <li>After a rejection for the rate, a stage follows the hints. To reach more than 100 elements
+ *       per second exactly, allow a burst of at least two elements and at least 0.1 ms of the rate.
+ * </ul>
  */
 public interface Limiter {
 

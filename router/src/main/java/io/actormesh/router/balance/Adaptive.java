@@ -16,6 +16,8 @@ import io.actormesh.router.TrackRecord;
  * <p>Unlike peak EWMA, this balancer ignores small latency differences between idle endpoints. Peak
  * EWMA compares raw latencies, so noise makes it favor one of several identical endpoints, and a
  * single pause makes it avoid an endpoint for a long time.
+ *
+ * <p>Latency is not penalized during {@link SlowStart}, so that the endpoint can warm up.
  */
 public final class Adaptive implements Balancer {
 

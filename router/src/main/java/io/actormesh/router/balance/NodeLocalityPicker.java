@@ -17,6 +17,9 @@ import java.util.Optional;
  * calls, depending on their rate, or if an open call or each of the last two sequential calls has
  * exceeded both 5 ms and ten times its operation's typical latency.
  *
+ * <p>In the {@code nearest} mode, the preference applies only if this node belongs to the first
+ * level.
+ *
  * <p>The constants were tuned with {@code ReplicasTest}.
  */
 final class NodeLocalityPicker implements Picker {

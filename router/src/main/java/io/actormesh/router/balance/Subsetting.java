@@ -8,7 +8,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Decides whether a set of endpoints is subsetted, and creates its picker accordingly. */
+/**
+ * Decides whether a set of endpoints is subsetted, and creates its picker accordingly.
+ *
+ * <ul>
+ *   <li>A subset contains all instances on its nodes, and every node has at least two callers. With
+ *       unequal weights, a subset has at least {@code balance.subset-size} times the weight of the
+ *       heaviest node.
+ *   <li>Each zone and each group of a traffic split has its own subset if it is large enough, so
+ *       their shares do not change.
+ *   <li>A session stays on its endpoint even outside the subset, and slow start applies within the
+ *       subset.
+ *   <li>Keyed, singleton and external services have no subsets. A subset size of 0 also disables
+ *       the {@link BatchingPicker}.
+ * </ul>
+ */
 final class Subsetting {
 
   // The other algorithms promise a fixed distribution, or the same endpoint for a key from every

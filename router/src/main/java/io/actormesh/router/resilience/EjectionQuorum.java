@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  *       can report that the endpoint still replies. The ejection is then confirmed.
  * </ul>
  *
+ * <p>With subsetting, only the callers that use the endpoint count. The ejection also protects the
+ * callers that later widen their subsets.
+ *
  * <p>The constants were tuned with {@code EjectionQuorumTest}. Not thread-safe.
  */
 public final class EjectionQuorum {

@@ -25,6 +25,12 @@ import java.util.random.RandomGenerator;
  *
  * <p>Thread-safe and non-blocking. The detector runs on the threads that complete calls. While one
  * thread scans the endpoints, other threads skip the scan.
+ *
+ * <p>An endpoint is compared only with those to which the routing rules send the same calls.
+ * Overload rejections lower its success rate, but the queue time and the rejections of sheddable
+ * calls are ignored. An endpoint that still answers some calls is not ejected for consecutive
+ * failures if most of its peers fail too, because the requests are then the probable cause. Nor is
+ * it ejected for shedding load if most of its peers shed load too.
  */
 public final class OutlierDetector {
 

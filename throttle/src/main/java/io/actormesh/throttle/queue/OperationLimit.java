@@ -15,6 +15,10 @@ import java.util.function.Supplier;
  * The adaptive limit of one operation in one priority class. Operations have separate limits,
  * because they differ in latency and wait for different dependencies. Classes have separate limits,
  * so that an overload of low-priority requests does not reject high-priority requests. Thread-safe.
+ *
+ * <p>The limit is removed soon after the load falls below it. If dropped requests or a downstream
+ * queue caused it, an idle server keeps it longer, because the callers may only have ejected the
+ * server temporarily.
  */
 final class OperationLimit {
   private static final int UNLIMITED = 1 << 24;

@@ -11,6 +11,9 @@ import java.util.concurrent.atomic.LongAdder;
 /**
  * A cluster-wide rate limit, which each node enforces locally from its share. The limit applies
  * separately to each key. Thread-safe.
+ *
+ * <p>A node that starts to make calls has its equal share, with a burst of at least 10 calls if the
+ * quota's burst allows. New leases are briefly delayed after a node joins or leaves.
  */
 public final class Quota {
 

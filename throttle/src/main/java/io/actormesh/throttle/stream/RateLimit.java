@@ -29,6 +29,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>As with {@code throttle}, a negative cost or an exception from the cost function fails the
  * stream, regardless of the supervision strategy.
+ *
+ * <p>After a pause of the JVM, a waiting stream catches up on at most 1 second. Being idle or
+ * backpressured for more than 10 ms ends the catch-up. After a rejection for overload, as by {@link
+ * io.actormesh.throttle.ClientThrottle}, a stream may notice a changed limit only after 1 second. A
+ * stream that stops gives up its turns and its unused permits.
+ *
+ * <p>An element that costs more than the burst passes when the full burst is available. The next
+ * elements wait for the excess, even if they cost 0. With a rate and a burst of 100, an element
+ * that costs 300 delays the next one by at least 2 seconds.
  */
 public final class RateLimit<T> extends GraphStage<FlowShape<T, T>> {
 

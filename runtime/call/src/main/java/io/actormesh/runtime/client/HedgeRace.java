@@ -21,6 +21,20 @@ import org.jspecify.annotations.Nullable;
  * <p>While the race is open, only the holder of this object's lock writes the call's {@link
  * AttemptHistory}. At most one failure is passed to the retry logic, and that closes the race. No
  * attempt is sent or canceled under the lock, because a local link may run application code.
+ *
+ * <ul>
+ *   <li>A losing attempt that has started counts for its endpoint as usual. One that was still
+ *       queued is no failure, but the balancer records an overtaken attempt as slow.
+ *   <li>A skipped hedge is reconsidered at doubling intervals. A failed hedge stops further hedges,
+ *       but does not fail the call while another attempt is in flight.
+ *   <li>If the primary attempt fails, the call waits for its hedge only if the failure permits a
+ *       retry. Rerouted calls are hedged, but retries and mirrored copies are not.
+ *   <li>A hedge stays in the cluster and the routing group of the primary attempt, regardless of
+ *       {@code fallback}. With consistent hashing, it goes to the key's next endpoint.
+ *   <li>The call takes one permit from caller limits and quotas and is mirrored once, but {@code
+ *       throttle.byte-rate} and the serving node count each attempt. An injected delay precedes the
+ *       primary attempt, so it is neither hedged nor measured.
+ * </ul>
  */
 final class HedgeRace<C> {
 

@@ -6,6 +6,11 @@ import org.jetbrains.annotations.ApiStatus;
  * The progress of a request stream, which separates the caller's pace from the service's latency.
  * One thread at a time records the progress, and any thread may read it.
  *
+ * <p>Load balancing and outlier ejection measure an upload's latency from its last element, and
+ * ignore the failures that its caller has caused. Once the service reads the stream, neither load
+ * balancing nor load shedding counts the call as in flight. Fixed limits still count it, and the
+ * metrics show its whole duration.
+ *
  * @hidden
  */
 @ApiStatus.Internal

@@ -20,6 +20,19 @@ import java.lang.annotation.Target;
  * keep it in later releases. It does not change how values are read: a value that does not fit
  * still fails its entity. For a renamed element, use {@link FormerName} instead. For a removed
  * field, use Jackson's {@code JsonIgnoreProperties}.
+ *
+ * <p>These changes convert only the values that fit, and therefore need the annotation:
+ *
+ * <ul>
+ *   <li>{@code String} to another scalar or an enum. A number must be in its usual form, so {@code
+ *       "007"} is rejected.
+ *   <li>A change to a number type that does not hold every value of the former one.
+ *   <li>{@code UUID}, {@code Instant} or {@code Duration} to {@code String}, and a record with one
+ *       field to that field's type. Values in the first version of the stored format are not
+ *       converted.
+ *   <li>A {@code Map} to a record with its keys as fields, and a change between {@code int[]} and
+ *       {@code List<Integer>}.
+ * </ul>
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A file of a form, with its name, media type and contents. A message can contain any number of
  * files: directly, in an {@code Optional} or a {@code List}, or in a nested record. One-way
- * messages, replies, stream elements and stored types cannot contain one. Immutable.
+ * messages, replies, stream elements, errors, reminders and stored types cannot contain one.
+ * Immutable.
  *
  * <pre>{@code
  * record Upload(String album, List<FormFile> photos, ActorRef<Done> replyTo) implements Gallery {}

@@ -43,6 +43,18 @@ import org.jspecify.annotations.Nullable;
  * types and Protocol Buffers messages are converted; see {@link Builder#converting} for other
  * types.
  *
+ * <p>A plain class is created with its non-delegating {@code JsonCreator}, or else the constructor
+ * with the most parameters that all match fields, or else the builder in {@code JsonDeserialize}.
+ * The remaining fields are then set, through their setters if possible. Parameters of equal types
+ * match by name, which needs {@code -parameters}, {@code JsonProperty}, {@code
+ * ConstructorProperties} or Kotlin. If nothing matches exactly, a parameter can be a subtype of its
+ * field or differ from it by an {@code Optional}. Lombok's {@code Builder.Default} applies to the
+ * fields that a request omits.
+ *
+ * <p>An instance of a plain class arrives as it was written. If its constructor or a setter changes
+ * a field, the field is restored, except in HTTP and gRPC input. If the constructor rejects the
+ * value, the constructor without parameters is used.
+ *
  * <p>By default, an operation is named after its message type in kebab case; for example, {@code
  * ReserveStock} becomes {@code reserve-stock}. Fields may be added or removed during a rolling
  * upgrade: a missing field is decoded as null, zero or empty.
@@ -254,6 +266,12 @@ public final class ServiceContract<C> {
      * Lists implementations of open interfaces or classes that cannot be discovered.
      * Implementations are discovered if they are nested in the same top-level class as their
      * supertype, the protocol or a listed type.
+     *
+     * <p>An instance of an unknown subtype is rejected, with three exceptions. An empty anonymous
+     * class, or a generated proxy that overrides every getter, is serialized as its superclass. A
+     * class with {@code writeReplace}, such as an initialized Hibernate proxy, is serialized as its
+     * replacement. A subclass of a class without fields is serialized as that class, with a
+     * warning.
      *
      * @param types messages of the protocol, subtypes of a type that a message or reply contains,
      *     or classes in which they are nested

@@ -18,6 +18,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It also omits the warnings of Artery's inbound compression. After a restart at the same
  * address, Pekko logs one for each message that a peer still sends to the previous incarnation.
+ *
+ * <p>If the root logger's level is WARN or higher, INFO on the coordinator's logger is sufficient
+ * to show its messages.
  */
 final class PartitionLogFilter extends Slf4jLoggingFilter {
 

@@ -95,10 +95,31 @@ public interface ServiceClients {
    *
    * <p>Each node enforces its share locally, and unused shares move to the nodes that need them.
    * The total may briefly exceed the rate while shares move. If nodes declare different rates for
-   * one name, the lowest applies and the nodes report a warning.
+   * one name, the lowest rate and the lowest burst apply, and the nodes report a warning.
    *
    * <p>The stream fails with an {@link IllegalStateException} when this node stops or is removed
    * from the mesh.
+   *
+   * <p>The equal share is the rate divided by the number of nodes, including those without a
+   * stream. Nodes that need more get equal parts of the unused rate, regardless of how many streams
+   * each runs. With steady demand, the total is within 1% of the rate. These are the causes and
+   * sizes of a brief excess:
+   *
+   * <ul>
+   *   <li>Bursts add the burst, plus one element per node.
+   *   <li>Late timers add the permits that became due meanwhile. That is normally less than 50 ms
+   *       of the rate, and about 1 second after a long JVM pause.
+   *   <li>A node that joins or starts a stream adds its equal share, normally for 200 ms.
+   *   <li>Compensation for unused permits adds 10% of the rate until they are consumed.
+   *   <li>A partition adds 1 second of the rate while the leases expire. Until all nodes have
+   *       detected it, the nodes that cannot reach the quota's coordinator add their equal shares.
+   *       After the majority has removed the other side, that side adds its part, at most half of
+   *       the rate.
+   * </ul>
+   *
+   * <p>A node announces its rate and burst while it uses the quota or has a conflict. They expire 5
+   * seconds after the last announcement, unless the node is unreachable. Stream quotas are
+   * independent of the quotas in a service's policy.
    *
    * @param name the name of the quota; the node keeps a quota until it stops, so do not derive
    *     names from an unbounded set of values

@@ -29,6 +29,11 @@ import org.slf4j.LoggerFactory;
  * <p>The check runs at startup, and is repeated only while its result can still change. This class
  * is thread-safe.
  *
+ * <p>The entities of a stateful service count if the other mesh has stored them within the last
+ * day. If a stopped mesh has only the policy {@code default}, and its services are unknown, the
+ * warning is logged once. Otherwise, it ends within 10 seconds after the policies have been moved,
+ * replaced or deleted.
+ *
  * @hidden
  */
 @ApiStatus.Internal

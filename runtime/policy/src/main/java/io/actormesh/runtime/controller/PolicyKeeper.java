@@ -28,7 +28,14 @@ import org.apache.pekko.cluster.ddata.LWWMap;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.util.ByteString;
 
-/** The actor on each node that stores the mesh's policies and applies them. */
+/**
+ * The actor on each node that stores the mesh's policies and applies them.
+ *
+ * <p>If a file cannot be written, it keeps its previous content. The policy still applies, and the
+ * write is retried every 5 seconds. A node that started without a majority exchanges policies with
+ * its peers every second. Until it joins, it neither validates changes nor appears in their
+ * responses.
+ */
 final class PolicyKeeper extends AbstractBehavior<PolicyKeeper.Command> {
 
   private final Dependencies dependencies;

@@ -19,6 +19,10 @@ import java.util.stream.Stream;
 /**
  * Warns about valid policy settings that are probably mistakes, such as rules that match nothing
  * and harmful values.
+ *
+ * <p>A change also gets a warning if a rule names an unknown caller or is hidden by an earlier
+ * rule, if it declares an operation idempotent although the contract does not, if most endpoints
+ * could be ejected at the same time, or if it has no effect.
  */
 final class PolicyWarnings {
 

@@ -15,6 +15,8 @@ import org.springframework.context.ApplicationContext;
 /**
  * Lets Jetty close its connections before it stops. Spring Boot's graceful shutdown ends as soon as
  * no request is in flight, but each open connection can still deliver one more.
+ *
+ * <p>The wait takes at most 3 seconds, and about 1 second for an idle connection.
  */
 final class JettyResponses extends ShutdownStep {
 

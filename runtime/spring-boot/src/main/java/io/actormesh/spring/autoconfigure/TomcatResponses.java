@@ -12,6 +12,8 @@ import org.springframework.beans.factory.ObjectProvider;
 /**
  * Lets Tomcat send its last responses before it stops. Spring Boot's graceful shutdown waits only
  * until the servlets have returned, but Tomcat writes a buffered response after that.
+ *
+ * <p>The wait for the connections to close takes at most 1 second.
  */
 final class TomcatResponses extends ShutdownStep {
 
