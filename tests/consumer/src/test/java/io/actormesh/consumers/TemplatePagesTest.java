@@ -33,7 +33,8 @@ class TemplatePagesTest {
 
   @Test
   void packagingPageShowsTemplatePlugin() {
-    assertThat(lines(template("pom.xml"))).containsSequence(lines(packaging.blocks("xml").get(0)));
+    assertThat(lines(template("pom.xml")))
+        .containsSequence(lines(packaging.block("maven-shade-plugin")));
   }
 
   @Test

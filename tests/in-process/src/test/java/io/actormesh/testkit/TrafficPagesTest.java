@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the shell commands of the how-to pages in order and verifies the documented effects. The
+ * Runs the shell commands of the canary page in order and verifies the documented effects. The
  * versions in the commands are replaced with labels, because all nodes of a test have the same
  * version.
  */
@@ -59,7 +59,7 @@ class TrafficPagesTest {
   @Test
   void canaryCommandsShiftTrafficBetweenVersions(MeshCluster mesh) throws Exception {
     mesh.awaitVisible("greeter", 2);
-    List<String> blocks = blocks("canary.md", "## Routing rules");
+    List<String> blocks = blocks("# Canary releases", "## Routing rules");
     String preamble = blocks.get(0);
     // Because of slow start, an instance that has just become ready receives its share of calls
     // gradually.
@@ -84,20 +84,20 @@ class TrafficPagesTest {
   @Test
   void mirroringCommandsReportDifferences(MeshCluster mesh) throws Exception {
     mesh.awaitVisible("greeter", 2);
-    List<String> blocks = blocks("canary.md", "## Endpoint groups");
-    run(mesh, blocks.get(blocks.size() - 2));
+    List<String> blocks = blocks("## Mirroring", "## Fault injection");
+    run(mesh, blocks.get(0));
     assertThat(versions(mesh, 40)).containsExactly("1.0");
-    String last = blocks.get(blocks.size() - 1);
+    String last = blocks.get(1);
     await()
         .atMost(20, SECONDS)
         .until(() -> run(mesh, last).contains("reply: \\\"1.0\\\" / \\\"2.0\\\""));
-    run(mesh, blocks.get(0) + "curl -s -X DELETE $A/greeter");
+    run(mesh, "curl -s -X DELETE localhost:7626/mesh/v1/policies/greeter");
   }
 
   @Test
   void faultInjectionCommandsFailCalls(MeshCluster mesh) throws Exception {
     mesh.awaitVisible("greeter", 2);
-    List<String> blocks = blocks("canary.md", "### Fault injection in production");
+    List<String> blocks = blocks("## Fault injection", "### Fault injection in production");
     assertThat(shell(mesh, blocks.get(0))).contains("503 ", "MESH-INJECTED", "200 OK");
     assertThat(run(mesh, blocks.get(1))).contains("\"revision\"");
   }
@@ -118,11 +118,11 @@ class TrafficPagesTest {
     return versions;
   }
 
-  /** Returns the command blocks of a page that precede the text {@code end}. */
-  private static List<String> blocks(String name, String end) throws IOException {
-    String page = Files.readString(Path.of("../../docs/how-to", name));
+  /** Returns the command blocks of the canary page between two headings. */
+  private static List<String> blocks(String start, String end) throws IOException {
+    String page = Files.readString(Path.of("../../docs/how-to/canary.md"));
     return Pattern.compile("^```(\\w*)\n(.*?)^```", Pattern.DOTALL | Pattern.MULTILINE)
-        .matcher(page.substring(0, page.indexOf(end)))
+        .matcher(page.substring(page.indexOf(start), page.indexOf(end)))
         .results()
         .filter(block -> block.group(1).equals("sh"))
         .map(block -> block.group(2))

@@ -8,8 +8,6 @@ import io.actormesh.throttle.FixedLimit;
 import io.actormesh.throttle.Limiter;
 import io.actormesh.throttle.Rate;
 import io.actormesh.throttle.RateLimiter;
-import io.actormesh.throttle.Shadow;
-import io.actormesh.throttle.Work;
 import io.actormesh.throttle.adaptive.AdaptiveLimit;
 import io.actormesh.throttle.adaptive.QueueDelay;
 import java.io.IOException;
@@ -81,18 +79,6 @@ class ThrottleAStreamPageTest {
   }
 
   @Test
-  void emitsResultsAsTheyComplete() throws Exception {
-    Source<Integer, NotUsed> ids = Source.range(1, 100);
-
-    Limiter limiter = new ConcurrencyLimiter("fetches", new FixedLimit(10));
-    Source<String, NotUsed> items =
-        ids.via(
-            ConcurrencyLimit.unordered(limiter, System::nanoTime, ThrottleAStreamPageTest::fetch));
-
-    assertThat(run(items)).hasSize(100);
-  }
-
-  @Test
   void admitsRequestsWithinLimit() throws Exception {
     Flow<Integer, String, NotUsed> service = Flow.of(Integer.class).map(id -> "item " + id);
 
@@ -108,17 +94,6 @@ class ThrottleAStreamPageTest {
   }
 
   @Test
-  void evaluatesLimitInShadowMode() {
-    Shadow shadow = new Shadow(new ConcurrencyLimiter("requests", new FixedLimit(1)));
-
-    assertThat(shadow.tryAcquire(Work.ONE, 0).admitted()).isTrue();
-    assertThat(shadow.tryAcquire(Work.ONE, 0).admitted()).isTrue();
-    long wouldHaveRefused = shadow.refused();
-
-    assertThat(wouldHaveRefused).isEqualTo(1);
-  }
-
-  @Test
   void allPageSnippetsAppearInThisFile() throws IOException {
     String page = Files.readString(ModuleFiles.path("../docs/how-to/throttle-a-stream.md"));
     String source =
@@ -131,6 +106,6 @@ class ThrottleAStreamPageTest {
             .results()
             .map(block -> block.group(1))
             .toList();
-    assertThat(blocks).hasSize(6).allSatisfy(block -> assertThat(source).contains(block));
+    assertThat(blocks).hasSize(4).allSatisfy(block -> assertThat(source).contains(block));
   }
 }

@@ -268,7 +268,7 @@ class JsonAnnotationsOverHttpTest {
 
     assertThat(source)
         .contains(
-            page.replaceFirst("(?s).*?```java\n(.*?)```.*", "$1")
+            page.replaceFirst("(?s).*?## Jackson annotations.*?```java\n(.*?)```.*", "$1")
                 .indent(2)
                 .replaceAll("(?m)^ +$", ""));
     assertThat(page).contains(REQUEST, REPLY);

@@ -111,7 +111,8 @@ class ComingFromPekkoTest {
 
   @Test
   void guideQuotesCompiledCode() throws IOException {
-    String page = Files.readString(Path.of("../../docs/coming-from-pekko.md"));
+    String text = Files.readString(Path.of("../../docs/coming-from-pekko.md"));
+    String page = text.substring(0, text.indexOf("## Migrating an existing journal"));
     Path folder = ModuleFiles.path("src/test/java/io/actormesh/durable/entities");
     String sources =
         Files.readString(folder.resolve("Book.java"))

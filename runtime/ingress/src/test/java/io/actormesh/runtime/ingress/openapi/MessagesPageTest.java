@@ -152,8 +152,10 @@ class MessagesPageTest {
   }
 
   private static List<String> blocks(String language) throws IOException {
+    // JsonAnnotationsOverHttpTest checks the example of the later sections.
+    String page = Files.readString(page());
     return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-        .matcher(Files.readString(page()))
+        .matcher(page.substring(0, page.indexOf("## Jackson annotations")))
         .results()
         .map(block -> block.group(1))
         .toList();
