@@ -108,7 +108,7 @@ final class Acknowledgements {
           it -> run(it, checkedTrim, consumer, deleteRows(it, consumer, sorted(all)));
       var unused =
           connection.getAutoCommit()
-              ? Connections.inTransaction(connection, work)
+              ? Jdbc.inTransaction(connection, work)
               : work.execute(connection);
       return;
     }

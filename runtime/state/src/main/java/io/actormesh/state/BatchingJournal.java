@@ -352,7 +352,7 @@ abstract class BatchingJournal extends JdbcAsyncWriteJournal {
           return BoxedUnit.UNIT;
         };
     return PooledStatements.asScala(
-        statements.run(connection -> Connections.inTransaction(connection, delete)));
+        statements.run(connection -> Jdbc.inTransaction(connection, delete)));
   }
 
   @Override

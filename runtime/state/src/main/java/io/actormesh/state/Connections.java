@@ -91,27 +91,4 @@ final class Connections {
     }
     return properties;
   }
-
-  /**
-   * Runs {@code work} in a single transaction on an auto-commit connection, and then restores
-   * auto-commit.
-   */
-  static <T> T inTransaction(Connection connection, PooledStatements.Work<T> work)
-      throws SQLException {
-    connection.setAutoCommit(false);
-    try {
-      T result = work.execute(connection);
-      connection.commit();
-      connection.setAutoCommit(true);
-      return result;
-    } catch (SQLException | RuntimeException failure) {
-      try {
-        connection.rollback();
-        connection.setAutoCommit(true);
-      } catch (SQLException rollbackFailure) {
-        failure.addSuppressed(rollbackFailure);
-      }
-      throw failure;
-    }
-  }
 }

@@ -75,7 +75,7 @@ final class ConsumerCleanUp {
       boolean writersEnded = writers.haveEnded(connection, id + "/retired");
       while (IndexOrder.run(connection, database, it -> Jdbc.update(it, deletePendingSql, id))
               == ROWS
-          || Connections.inTransaction(connection, transaction -> deleteLanes(transaction, id))) {
+          || Jdbc.inTransaction(connection, transaction -> deleteLanes(transaction, id))) {
         if (clock.instant().isAfter(deadline)) {
           return true;
         }

@@ -150,7 +150,7 @@ final class ConsumerTables {
     try {
       if (database == Database.POSTGRESQL) {
         var unused =
-            Connections.inTransaction(
+            Jdbc.inTransaction(
                 connection,
                 transaction -> {
                   Jdbc.execute(transaction, Tables.POSTGRESQL_LOCK);
@@ -197,7 +197,7 @@ final class ConsumerTables {
     }
     try {
       if (database == Database.POSTGRESQL) {
-        var unused = Connections.inTransaction(connection, this::createInPostgres);
+        var unused = Jdbc.inTransaction(connection, this::createInPostgres);
       } else {
         synchronized (H2_LOCK) {
           create(connection);

@@ -12,7 +12,7 @@ import java.util.List;
 final class ErasureMarkers {
 
   /** A query for the erasures of all services. */
-  static final String ALL = "SELECT 1 FROM " + ReminderTable.NAME + " WHERE service = '$erasure'";
+  static final String ALL = "SELECT 1 FROM " + Schema.REMINDERS + " WHERE service = '$erasure'";
 
   private static final String FORMAT = "1/erasure";
   private static final String OF_SERVICE = " WHERE service = '$erasure' AND name = ?";
@@ -22,22 +22,22 @@ final class ErasureMarkers {
 
   static List<String> keys(Connection connection, Database database, String service)
       throws SQLException {
-    String sql = "SELECT actor_key FROM " + ReminderTable.NAME + OF_SERVICE + " ORDER BY actor_key";
+    String sql = "SELECT actor_key FROM " + Schema.REMINDERS + OF_SERVICE + " ORDER BY actor_key";
     return Jdbc.strings(connection, sql + database.limit(0, 1000), service);
   }
 
   /** Returns the position up to which the idempotency keys are erased. */
   static byte[] cursor(Connection connection, Erasure erasure) throws SQLException {
-    String sql = "SELECT message FROM " + ReminderTable.NAME + OF_KEY;
+    String sql = "SELECT message FROM " + Schema.REMINDERS + OF_KEY;
     return Jdbc.first(connection, sql, row -> row.getBytes(1), erasure.service(), erasure.key())
         .orElse(new byte[0]);
   }
 
   static void write(Connection transaction, Erasure erasure, byte[] cursor) throws SQLException {
-    String update = "UPDATE " + ReminderTable.NAME + " SET message = ?" + OF_KEY;
+    String update = "UPDATE " + Schema.REMINDERS + " SET message = ?" + OF_KEY;
     if (Jdbc.update(transaction, update, cursor, erasure.service(), erasure.key()) == 0) {
       String insert =
-          ("INSERT INTO " + ReminderTable.NAME)
+          ("INSERT INTO " + Schema.REMINDERS)
               + " (message, name, actor_key, message_type, service, due, every, next_try, failures)"
               + (" VALUES (?, ?, ?, ?, '$erasure', 0, 0, " + Long.MAX_VALUE + ", 0)");
       Jdbc.update(transaction, insert, cursor, erasure.service(), erasure.key(), FORMAT);
@@ -46,6 +46,6 @@ final class ErasureMarkers {
 
   static void remove(Connection connection, Erasure erasure) throws SQLException {
     Jdbc.update(
-        connection, "DELETE FROM " + ReminderTable.NAME + OF_KEY, erasure.service(), erasure.key());
+        connection, "DELETE FROM " + Schema.REMINDERS + OF_KEY, erasure.service(), erasure.key());
   }
 }

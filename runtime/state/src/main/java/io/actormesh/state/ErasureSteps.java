@@ -45,7 +45,7 @@ final class ErasureSteps {
     this.keys = keys;
     this.reminders =
         new RowRange(
-            ReminderTable.NAME,
+            Schema.REMINDERS,
             List.of("service", "actor_key"),
             List.of(erasure.service(), erasure.key()),
             "name");

@@ -83,7 +83,7 @@ final class EventDeletion {
             number(connection, LAST_DEFERRED, id), lowestNeeded(connection, consumers, id) - 1);
     long first = number(connection, firstMarkedSql, id, limit);
     long last = first == 0 ? limit : Math.min(limit, first + ROWS - 1);
-    return Connections.inTransaction(
+    return Jdbc.inTransaction(
         connection,
         transaction -> {
           // If a new consumer needs one of these events, the trigger defers its deletion again.

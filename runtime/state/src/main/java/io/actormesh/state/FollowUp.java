@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record FollowUp(String service, String key, long delayMillis, Value event, boolean replacesAll) {
 
   private static final String INSERT =
-      ("INSERT INTO " + ReminderTable.NAME)
+      ("INSERT INTO " + Schema.REMINDERS)
           + " (service, actor_key, name, due, next_try, message_type, message, every, failures)";
 
   private static final ExtraRow.Statement ADD =
@@ -36,17 +36,17 @@ record FollowUp(String service, String key, long delayMillis, Value event, boole
    * {@code next_try} would then require a sort, which the series makes expensive: it has one row,
    * but PostgreSQL expects 1,000.
    */
-  static final String BY_PRIMARY_KEY = ReminderTable.NAME + ", generate_series(1, (SELECT 1))";
+  static final String BY_PRIMARY_KEY = Schema.REMINDERS + ", generate_series(1, (SELECT 1))";
 
   /** The statement that removes a key's reminders of some types. */
   static final ExtraRow.Statement REMOVE =
       new ExtraRow.Statement(
-          ("DELETE FROM " + ReminderTable.NAME + " WHERE ctid = ANY (ARRAY(SELECT r.ctid")
+          ("DELETE FROM " + Schema.REMINDERS + " WHERE ctid = ANY (ARRAY(SELECT r.ctid")
               + " FROM unnest([varchar], [varchar], [varchar]) AS e(owner, id, types)"
               + (" CROSS JOIN LATERAL (SELECT ctid FROM " + BY_PRIMARY_KEY)
               + " WHERE service = e.owner AND actor_key = e.id AND message_type LIKE e.types"
               + (NO_ERASURE + " ORDER BY name FOR UPDATE) r))"),
-          ("DELETE FROM " + ReminderTable.NAME)
+          ("DELETE FROM " + Schema.REMINDERS)
               + (" WHERE service = ? AND actor_key = ? AND message_type LIKE ?" + NO_ERASURE));
 
   /**

@@ -153,7 +153,7 @@ final class IdempotencyTable {
       Jdbc.update(connection, update, executions.get(0));
       return entries;
     }
-    return Connections.inTransaction(
+    return Jdbc.inTransaction(
         connection,
         transaction -> {
           Jdbc.batch(transaction, update, executions);

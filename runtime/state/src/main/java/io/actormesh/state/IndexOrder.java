@@ -22,9 +22,14 @@ final class IndexOrder {
       return work.execute(connection);
     }
     if (connection.getAutoCommit()) {
-      return Connections.inTransaction(connection, transaction -> run(transaction, database, work));
+      return Jdbc.inTransaction(connection, transaction -> run(transaction, database, work));
     }
     Jdbc.run(connection, "SELECT " + SETTINGS);
     return work.execute(connection);
+  }
+
+  /** Returns the lowest name after another. For {@code >}, H2 would read all equal entries. */
+  static String successor(String name) {
+    return name + (char) 1;
   }
 }

@@ -57,8 +57,7 @@ final class Jdbc {
     }
     if (connection.getAutoCommit()) {
       // PoolerConnection cannot add its preamble to the statements of a batch.
-      return Connections.inTransaction(
-          connection, transaction -> batch(transaction, sql, parameters));
+      return inTransaction(connection, transaction -> batch(transaction, sql, parameters));
     }
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (Object[] each : parameters) {
@@ -114,6 +113,29 @@ final class Jdbc {
       throws SQLException {
     for (int i = 0; i < parameters.length; i++) {
       statement.setObject(i + 1, parameters[i]);
+    }
+  }
+
+  /**
+   * Runs {@code work} in a single transaction on an auto-commit connection, and then restores
+   * auto-commit.
+   */
+  static <T> T inTransaction(Connection connection, PooledStatements.Work<T> work)
+      throws SQLException {
+    connection.setAutoCommit(false);
+    try {
+      T result = work.execute(connection);
+      connection.commit();
+      connection.setAutoCommit(true);
+      return result;
+    } catch (SQLException | RuntimeException failure) {
+      try {
+        connection.rollback();
+        connection.setAutoCommit(true);
+      } catch (SQLException rollbackFailure) {
+        failure.addSuppressed(rollbackFailure);
+      }
+      throw failure;
     }
   }
 }

@@ -237,7 +237,7 @@ final class JdbcAnnouncements implements AnnouncementStore {
   }
 
   private Probe portableProbe(Connection open) throws SQLException {
-    boolean exists = Tables.exists(open, ReminderTable.NAME);
+    boolean exists = Tables.exists(open, Schema.REMINDERS);
     if (database().isMySqlDialect()) {
       return probeMariaDb(open, exists, signals.emptyBatch());
     }

@@ -327,7 +327,7 @@ final class JdbcConsumerStore implements ConsumerStore {
 
   @CanIgnoreReturnValue
   private <T> T inTransaction(Work<T> work) {
-    return runUpgraded(connection -> Connections.inTransaction(connection, work));
+    return runUpgraded(connection -> Jdbc.inTransaction(connection, work));
   }
 
   /**

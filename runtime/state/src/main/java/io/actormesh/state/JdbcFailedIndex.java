@@ -116,7 +116,7 @@ record JdbcFailedIndex(Database database, JdbcWorkflowIndex.Runner runner) imple
           for (String last = after; lanes.size() < limit; ) {
             List<String> next =
                 Jdbc.strings(
-                    connection, sql, FailedRows.retrying(workflow), LaneScans.successor(last));
+                    connection, sql, FailedRows.retrying(workflow), IndexOrder.successor(last));
             if (next.isEmpty()) {
               break;
             }
@@ -131,7 +131,7 @@ record JdbcFailedIndex(Database database, JdbcWorkflowIndex.Runner runner) imple
   public List<String> reminders(String workflow, String key) {
     String sql =
         "SELECT name FROM "
-            + ReminderTable.NAME
+            + Schema.REMINDERS
             + ReminderTable.ofServiceByKey(database)
             + " AND actor_key = ?";
     return runner.run(connection -> Jdbc.strings(connection, sql, workflow, key));

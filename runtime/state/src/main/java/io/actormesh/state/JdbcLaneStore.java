@@ -297,7 +297,7 @@ final class JdbcLaneStore implements LaneStore {
   }
 
   private <T> T inTransaction(Work<T> work) {
-    return runner.run(connection -> Connections.inTransaction(connection, work));
+    return runner.run(connection -> Jdbc.inTransaction(connection, work));
   }
 
   private <T> T inIndexOrder(Work<T> work) {

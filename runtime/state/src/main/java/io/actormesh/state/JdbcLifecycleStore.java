@@ -50,7 +50,7 @@ record JdbcLifecycleStore(
 
   @Override
   public CompletionStage<Done> expire(String service, String key, String reminderName) {
-    String table = database == Database.POSTGRESQL ? FollowUp.BY_PRIMARY_KEY : ReminderTable.NAME;
+    String table = database == Database.POSTGRESQL ? FollowUp.BY_PRIMARY_KEY : Schema.REMINDERS;
     // With an equality on the name, the planner would ignore the order.
     String sql =
         ("SELECT message FROM " + table + " WHERE service = ? AND actor_key = ?")
@@ -71,8 +71,7 @@ record JdbcLifecycleStore(
   public Optional<Duration> erase(StoredReminder erasure) {
     LifecycleTask task = LifecycleTask.read(erasure.message().toArrayUnsafe());
     return pool.run(
-        connection ->
-            Connections.inTransaction(connection, transaction -> step(transaction, task)));
+        connection -> Jdbc.inTransaction(connection, transaction -> step(transaction, task)));
   }
 
   private Optional<Duration> step(Connection transaction, LifecycleTask task) throws SQLException {

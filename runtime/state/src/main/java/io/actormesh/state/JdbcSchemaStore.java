@@ -21,7 +21,7 @@ final class JdbcSchemaStore implements SchemaStore {
       " WHERE service = '$schema' AND message_type = '" + TYPE + "' AND actor_key = ?";
   private static final String BY_ID = OF_SERVICE + " AND name = ?";
   private static final String INSERT =
-      ("INSERT INTO " + ReminderTable.NAME)
+      ("INSERT INTO " + Schema.REMINDERS)
           + " (message, actor_key, name, message_type, service, due, every, next_try, failures)"
           + (" VALUES (?, ?, ?, '" + TYPE + "', '$schema', " + Long.MAX_VALUE)
           + (", 0, " + Long.MAX_VALUE + ", 0)");
@@ -36,14 +36,14 @@ final class JdbcSchemaStore implements SchemaStore {
 
   @Override
   public Optional<List<String>> find(String service, String id) {
-    String sql = "SELECT message FROM " + ReminderTable.NAME + BY_ID;
+    String sql = "SELECT message FROM " + Schema.REMINDERS + BY_ID;
     return store.run(
         connection -> Jdbc.first(connection, sql, row -> parse(row.getBytes(1)), service, id));
   }
 
   @Override
   public Map<String, List<String>> all(String service) {
-    String sql = "SELECT name, message FROM " + ReminderTable.NAME + OF_SERVICE;
+    String sql = "SELECT name, message FROM " + Schema.REMINDERS + OF_SERVICE;
     Map<String, List<String>> schemas = new TreeMap<>();
     store
         .run(
@@ -70,7 +70,7 @@ final class JdbcSchemaStore implements SchemaStore {
 
   private static int put(Connection connection, byte[] message, String service, String id)
       throws SQLException {
-    String update = "UPDATE " + ReminderTable.NAME + " SET message = ?" + BY_ID;
+    String update = "UPDATE " + Schema.REMINDERS + " SET message = ?" + BY_ID;
     int updated = Jdbc.update(connection, update, message, service, id);
     try {
       return updated > 0 ? updated : Jdbc.update(connection, INSERT, message, service, id);
@@ -87,7 +87,7 @@ final class JdbcSchemaStore implements SchemaStore {
   public boolean hasReminder(String service, String messageType) {
     String sql =
         ("SELECT 1 FROM "
-                + ReminderTable.NAME
+                + Schema.REMINDERS
                 + " WHERE service = ? AND (message_type = ? OR message_type LIKE ?)")
             + (" ORDER BY service" + database.limit(0, 1));
     String type = "1/" + messageType;

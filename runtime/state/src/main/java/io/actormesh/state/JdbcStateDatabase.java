@@ -256,7 +256,7 @@ final class JdbcStateDatabase implements StateDatabase {
     boolean complete;
     do {
       try {
-        complete = run(connection -> Connections.inTransaction(connection, steps::step));
+        complete = run(connection -> Jdbc.inTransaction(connection, steps::step));
       } catch (IllegalStateException e) {
         String prefix =
             "The erasure is incomplete and continues in the background. The entity is unavailable until it ends. ";

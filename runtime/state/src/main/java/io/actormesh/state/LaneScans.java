@@ -62,11 +62,6 @@ final class LaneScans {
         + " ORDER BY p.lane_partition, p.lane, p.lane_queue, p.ready_at LIMIT 1) <= ?3";
   }
 
-  /** Returns the lowest name after another. For {@code >}, H2 would read all equal entries. */
-  static String successor(String name) {
-    return name + (char) 1;
-  }
-
   /** Returns the position after a lane in every partition. */
   static Map<Integer, String> everywhere(RegisteredConsumer consumer, String after) {
     return IntStream.range(0, consumer.source().partitions())
@@ -97,7 +92,10 @@ final class LaneScans {
         (partition, lane) ->
             rows.add(
                 new Object[] {
-                  LaneSchema.partition(consumer, partition), successor(lane), by, consumer.id()
+                  LaneSchema.partition(consumer, partition),
+                  IndexOrder.successor(lane),
+                  by,
+                  consumer.id()
                 }));
     List<String> ready = new ArrayList<>();
     Map<Integer, String> rest = new HashMap<>();
@@ -145,7 +143,7 @@ final class LaneScans {
       int limit,
       boolean withLaterEvents)
       throws SQLException {
-    String from = successor(afterKey);
+    String from = IndexOrder.successor(afterKey);
     Window window =
         Jdbc.query(
                 connection,

@@ -91,7 +91,7 @@ final class LaneSchema {
         FAILED,
         index + "actormesh_failed_lane ON actormesh_failed (service, lane, ordinal)",
         index + "actormesh_failed_order ON actormesh_failed (service, ordinal)",
-        ReminderLanes.index(database),
+        ReminderLaneIndex.create(database),
         (index + LAST_INDEX + " ON actormesh_pending (lane_partition, lane, lane_queue, ready_at)")
             + (postgres ? " WHERE lane_partition IS NOT NULL" : ""));
   }

@@ -39,7 +39,7 @@ final class MarkerTable {
 
   /** Returns a query that has a row if a node's marker exists. */
   String query(String node) {
-    return ("SELECT 1 FROM " + ReminderTable.NAME + ALL)
+    return ("SELECT 1 FROM " + Schema.REMINDERS + ALL)
         + (" AND actor_key = " + database.literal(node) + " AND name = '" + NODE + "'");
   }
 
@@ -65,7 +65,7 @@ final class MarkerTable {
 
   private static Optional<String> read(Connection connection, String key, String name)
       throws SQLException {
-    String sql = "SELECT message FROM " + ReminderTable.NAME + BY_KEY;
+    String sql = "SELECT message FROM " + Schema.REMINDERS + BY_KEY;
     try {
       return Jdbc.first(connection, sql, row -> new String(row.getBytes(1), UTF_8), key, name);
     } catch (SQLException e) {
@@ -78,7 +78,7 @@ final class MarkerTable {
 
   void write(Connection connection, String node, String token) throws SQLException {
     long now = now(connection);
-    String update = "UPDATE " + ReminderTable.NAME + " SET due = ?, message = ?" + BY_KEY;
+    String update = "UPDATE " + Schema.REMINDERS + " SET due = ?, message = ?" + BY_KEY;
     if (Jdbc.update(connection, update, now, token.getBytes(UTF_8), node, NODE) == 0) {
       insert(connection, node, NODE, token, now);
     }
@@ -89,7 +89,7 @@ final class MarkerTable {
       throws SQLException {
     String insert =
         "INSERT INTO "
-            + ReminderTable.NAME
+            + Schema.REMINDERS
             + " (due, message, actor_key, name, message_type, service, every, next_try, failures)"
             + (" VALUES (?, ?, ?, ?, ?, '$store', 0, " + Long.MAX_VALUE + ", 0)");
     Jdbc.update(connection, insert, renewedMillis, text.getBytes(UTF_8), key, name, VERSION + name);
@@ -99,8 +99,8 @@ final class MarkerTable {
   void renew(Connection connection, String node) throws SQLException {
     long now = now(connection);
     Jdbc.update(
-        connection, "UPDATE " + ReminderTable.NAME + " SET due = ?" + BY_KEY, now, node, NODE);
-    String delete = "DELETE FROM " + ReminderTable.NAME + ALL + " AND due < ?";
+        connection, "UPDATE " + Schema.REMINDERS + " SET due = ?" + BY_KEY, now, node, NODE);
+    String delete = "DELETE FROM " + Schema.REMINDERS + ALL + " AND due < ?";
     Jdbc.update(connection, delete, now - RETENTION.toMillis());
   }
 

@@ -36,12 +36,12 @@ record OtherPolicyRows(
   static List<OtherMesh> find(
       Connection connection, Database database, PolicyRows archive, String own)
       throws SQLException {
-    if (!Tables.exists(connection, ReminderTable.NAME)) {
+    if (!Tables.exists(connection, Schema.REMINDERS)) {
       return List.of();
     }
     String sql =
         "SELECT name, actor_key FROM "
-            + ReminderTable.NAME
+            + Schema.REMINDERS
             + PolicyRows.ALL
             + " AND name <> ? AND name LIKE ?";
     // A laptop must not be advised to take the rows of production.
@@ -63,8 +63,8 @@ record OtherPolicyRows(
         AnnouncementRows.read(connection, new AnnouncementRows.Status(now, 0, true, false));
     String table =
         database == Database.POSTGRESQL
-            ? Jdbc.strings(connection, QUALIFIED_NAME, ReminderTable.NAME).get(0)
-            : ReminderTable.NAME;
+            ? Jdbc.strings(connection, QUALIFIED_NAME, Schema.REMINDERS).get(0)
+            : Schema.REMINDERS;
     List<OtherMesh> found = new ArrayList<>();
     byMesh.forEach(
         (mesh, policies) ->

@@ -65,10 +65,10 @@ final class PolicyRows implements PolicyArchive {
 
   @Override
   public Map<String, Long> orders() {
-    String sql = "SELECT actor_key, due, message_type FROM " + ReminderTable.NAME + OF_MESH;
+    String sql = "SELECT actor_key, due, message_type FROM " + Schema.REMINDERS + OF_MESH;
     return database.run(
         connection ->
-            Tables.exists(connection, ReminderTable.NAME)
+            Tables.exists(connection, Schema.REMINDERS)
                 ? Jdbc.query(connection, sql, PolicyRows::readOrder, mesh).stream()
                     .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))
                 : Map.of());
@@ -90,14 +90,14 @@ final class PolicyRows implements PolicyArchive {
 
   /** Returns the JSON of a policy of any mesh. */
   Optional<String> read(String otherMesh, String name) {
-    String sql = "SELECT message FROM " + ReminderTable.NAME + OF_POLICY;
+    String sql = "SELECT message FROM " + Schema.REMINDERS + OF_POLICY;
     return database.run(
         connection -> Jdbc.first(connection, sql, PolicyRows::json, otherMesh, name));
   }
 
   /** Returns the JSON of all policies of a mesh. The table must exist. */
   static List<String> readAll(Connection connection, Owner owner) throws SQLException {
-    String sql = "SELECT message FROM " + ReminderTable.NAME + OF_MESH + " AND message_type = ?";
+    String sql = "SELECT message FROM " + Schema.REMINDERS + OF_MESH + " AND message_type = ?";
     return Jdbc.query(connection, sql, PolicyRows::json, nameOf(owner), TYPE);
   }
 
@@ -121,12 +121,12 @@ final class PolicyRows implements PolicyArchive {
         database.run(
             connection -> {
               // A mesh without persistent services has not needed the tables before.
-              if (!Tables.exists(connection, ReminderTable.NAME)) {
+              if (!Tables.exists(connection, Schema.REMINDERS)) {
                 tables.ensure(connection);
               }
               insertIfAbsent(connection, name, order, content);
               String update =
-                  ("UPDATE " + ReminderTable.NAME + " SET due = ?, message = ?")
+                  ("UPDATE " + Schema.REMINDERS + " SET due = ?, message = ?")
                       + (OF_POLICY + " AND due < ?");
               return Jdbc.update(connection, update, order, content, mesh, name, order);
             });
@@ -134,11 +134,11 @@ final class PolicyRows implements PolicyArchive {
 
   private void insertIfAbsent(Connection connection, String name, long order, byte[] content)
       throws SQLException {
-    if (Jdbc.exists(connection, "SELECT 1 FROM " + ReminderTable.NAME + OF_POLICY, mesh, name)) {
+    if (Jdbc.exists(connection, "SELECT 1 FROM " + Schema.REMINDERS + OF_POLICY, mesh, name)) {
       return;
     }
     String insert =
-        ("INSERT INTO " + ReminderTable.NAME)
+        ("INSERT INTO " + Schema.REMINDERS)
             + " (service, name, actor_key, due, message_type, message, every, next_try, failures)"
             + (" VALUES ('$policy', ?, ?, ?, ?, ?, 0, " + Long.MAX_VALUE + ", 0)")
             + (database.database() == Database.POSTGRESQL ? " ON CONFLICT DO NOTHING" : "");

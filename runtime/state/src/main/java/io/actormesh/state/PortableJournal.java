@@ -80,7 +80,7 @@ public final class PortableJournal extends BatchingJournal {
     try {
       return singleStatement
           ? insertRows(connection, events)
-          : Connections.inTransaction(connection, transaction -> insertRows(transaction, events));
+          : Jdbc.inTransaction(connection, transaction -> insertRows(transaction, events));
     } catch (SQLException e) {
       // Replace the database's error, because its message would leak the event's content into logs.
       throw SqlErrors.violatesConstraint(e) ? SqlErrors.sequenceConflict() : e;

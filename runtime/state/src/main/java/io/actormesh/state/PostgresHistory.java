@@ -18,7 +18,7 @@ final class PostgresHistory {
       "SELECT "
           + PROCESS
           + ", "
-          + tables(ReminderTable.NAME)
+          + tables(Schema.REMINDERS)
           + ", coalesce(host(inet_server_addr()) || ':' || inet_server_port(), '')";
 
   /** After the crash of one backend, the server recovers without replacing its main process. */
@@ -89,7 +89,7 @@ final class PostgresHistory {
     return Jdbc.exists(
         connection,
         "SELECT 1 WHERE has_table_privilege(to_regclass(?), 'SELECT')",
-        ReminderTable.NAME);
+        Schema.REMINDERS);
   }
 
   private static String name(String host, String address) {
@@ -116,7 +116,7 @@ final class PostgresHistory {
     String expected =
         history.process() + " " + history.tables() + (withRecovery ? " " + history.recovery() : "");
     return ("SELECT (CASE "
-            + fingerprint(ReminderTable.NAME)
+            + fingerprint(Schema.REMINDERS)
             + (withRecovery ? " || ' ' || " + RECOVERY : ""))
         + (" WHEN '" + expected.replace("'", "''") + "' THEN '1' ELSE '" + CHANGED + "' END)::int");
   }

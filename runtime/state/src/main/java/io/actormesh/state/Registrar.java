@@ -66,7 +66,7 @@ final class Registrar {
           && !writers.haveEnded(connection, seen.consumer().id() + "/" + seen.revision())) {
         break;
       }
-      entry = Connections.inTransaction(connection, transaction -> step(transaction, seen));
+      entry = Jdbc.inTransaction(connection, transaction -> step(transaction, seen));
     }
     return entry.consumer();
   }

@@ -51,10 +51,10 @@ final class ReminderChanges {
   ReminderChanges(Database database) {
     String where = ReminderTable.ofServiceByKey(database).replace("?", "?1") + UNCHANGED;
     String condition = where.substring(" WHERE ".length());
-    delete = new NumberedSql("DELETE FROM " + ReminderTable.NAME + where);
-    update = new NumberedSql("UPDATE " + ReminderTable.NAME + " SET " + SET + where);
-    deleteAll = EachRow.change(database, ReminderTable.NAME, TYPES, null, condition);
-    updateAll = EachRow.change(database, ReminderTable.NAME, TYPES, SET, condition);
+    delete = new NumberedSql("DELETE FROM " + Schema.REMINDERS + where);
+    update = new NumberedSql("UPDATE " + Schema.REMINDERS + " SET " + SET + where);
+    deleteAll = EachRow.change(database, Schema.REMINDERS, TYPES, null, condition);
+    updateAll = EachRow.change(database, Schema.REMINDERS, TYPES, SET, condition);
   }
 
   /** Applies changes. Only PostgreSQL supports more than one. Blocks. */

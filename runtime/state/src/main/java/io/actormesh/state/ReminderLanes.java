@@ -18,28 +18,15 @@ record ReminderLanes(Database database, String service) {
   private static final int ROWS_PER_PAGE = 256;
   private static final int PAGES_PER_STEP = 16;
 
-  private static final String IN_LANE = "message_type LIKE '" + StoredReminder.IN_LANE + "%'";
-
-  /** Returns the statement that creates the index. */
-  static String index(Database database) {
-    return ("CREATE INDEX IF NOT EXISTS actormesh_reminder_lane ON " + ReminderTable.NAME)
-        + (" (" + type(database) + ", next_try)")
-        + (database == Database.POSTGRESQL ? " WHERE " + IN_LANE : "");
-  }
-
-  private static String type(Database database) {
-    return database == Database.POSTGRESQL ? "message_type COLLATE \"C\"" : "message_type";
-  }
-
   /**
    * Implements {@link ReminderStore#findDueInLanes}. A page covers many small lanes, and the next
    * one skips the rest of its last lane. Blocks.
    */
   LaneTurns findDue(Connection connection, String from, long now, int limit) throws SQLException {
-    String type = type(database);
+    String type = ReminderLaneIndex.type(database);
     String sql =
         (ReminderTable.SELECT + " WHERE " + type + " >= ? AND " + type + " < ?")
-            + (database == Database.POSTGRESQL ? " AND " + IN_LANE : "")
+            + (database == Database.POSTGRESQL ? " AND " + ReminderLaneIndex.IN_LANE : "")
             + (" ORDER BY " + type + ", next_try LIMIT " + ROWS_PER_PAGE);
     String prefix = StoredReminder.IN_LANE + service;
     String end = prefix + (char) ('/' + 1);
@@ -52,7 +39,7 @@ record ReminderLanes(Database database, String service) {
       for (StoredReminder reminder : page) {
         if (!reminder.type().equals(lane)) {
           lane = reminder.type();
-          next = LaneScans.successor(lane);
+          next = IndexOrder.successor(lane);
           taken = 0;
         }
         if (reminder.tryMillis() <= now && taken < REMINDERS_PER_TURN) {

@@ -27,14 +27,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReminderTable implements ReminderStore {
 
-  static final String NAME = "actormesh_reminder";
-
   private static final String OF_SERVICE = " WHERE service = ?";
   private static final String BY_NAME = " AND actor_key = ? AND name = ?";
 
   private static final String COLUMNS =
       "service, actor_key, name, due, every, next_try, failures, message_type";
-  static final String SELECT = "SELECT " + COLUMNS + ", message FROM " + NAME;
+  static final String SELECT = "SELECT " + COLUMNS + ", message FROM " + Schema.REMINDERS;
 
   /** The number of index entries that a query reads if no index has its order or condition. */
   private static final int INDEX_PAGE = 10_000;
@@ -47,7 +45,7 @@ final class ReminderTable implements ReminderStore {
    */
   private static final String REPLACE =
       "UPDATE "
-          + NAME
+          + Schema.REMINDERS
           + " SET due = ?, every = ?, next_try = ?, failures = ?, message_type = ?, message = ?"
           + OF_SERVICE
           + BY_NAME;
@@ -56,7 +54,7 @@ final class ReminderTable implements ReminderStore {
 
   private static final String INSERT =
       "INSERT INTO "
-          + NAME
+          + Schema.REMINDERS
           + " (due, every, next_try, failures, message_type, message, service, actor_key, name)"
           + (" VALUES " + VALUES);
 
@@ -181,7 +179,7 @@ final class ReminderTable implements ReminderStore {
   public void putKeepingOccurrence(StoredReminder reminder) {
     String sql =
         ("UPDATE "
-                + NAME
+                + Schema.REMINDERS
                 + " SET message_type = ?, message = ?"
                 + ofServiceByKey(database)
                 + BY_NAME)
@@ -253,7 +251,10 @@ final class ReminderTable implements ReminderStore {
   @Override
   public OptionalLong earliestAttempt(String service) {
     String first =
-        ("SELECT next_try FROM " + NAME + " WHERE service = " + database.literal(service))
+        ("SELECT next_try FROM "
+                + Schema.REMINDERS
+                + " WHERE service = "
+                + database.literal(service))
             + " ORDER BY service, next_try LIMIT 1";
     String expression = "coalesce((" + first + "), " + Long.MAX_VALUE + ")";
     Optional<String> recent = signals.announcement().read(expression);
@@ -292,7 +293,7 @@ final class ReminderTable implements ReminderStore {
             connection ->
                 Jdbc.update(
                     connection,
-                    "DELETE FROM " + NAME + ofServiceByKey(database) + BY_NAME,
+                    "DELETE FROM " + Schema.REMINDERS + ofServiceByKey(database) + BY_NAME,
                     service,
                     key,
                     name))
@@ -325,7 +326,7 @@ final class ReminderTable implements ReminderStore {
             + " OR next_try > due AND next_try > ?)";
     String endOfRange =
         ("SELECT next_try FROM "
-                + NAME
+                + Schema.REMINDERS
                 + " WHERE service = ? AND next_try > ? ORDER BY service, next_try")
             + database.limit(INDEX_PAGE, 1);
     for (long after = nowMillis; after < Long.MAX_VALUE; ) {
@@ -356,7 +357,7 @@ final class ReminderTable implements ReminderStore {
   public List<StoredReminder> list(String service, String key, int limit) {
     String message =
         hasOctetLength() ? "CASE WHEN octet_length(message) <= 1024 THEN message END" : "message";
-    String rows = "SELECT " + COLUMNS + ", " + message + " AS message FROM " + NAME;
+    String rows = "SELECT " + COLUMNS + ", " + message + " AS message FROM " + Schema.REMINDERS;
     // The due time has no index, but differs from the next attempt only while a reminder fails.
     String sql =
         key.isEmpty()
@@ -376,7 +377,7 @@ final class ReminderTable implements ReminderStore {
   @Override
   public long countDueBefore(String service, long dueMillis, long latestTryMillis) {
     String sql =
-        ("SELECT count(*) FROM (SELECT due FROM " + NAME)
+        ("SELECT count(*) FROM (SELECT due FROM " + Schema.REMINDERS)
             + " WHERE service = ? AND next_try <= ? AND due < ? ORDER BY service, next_try"
             + (database.limit(0, MAX_COUNT) + ") overdue");
     Object[] values = {service, latestTryMillis, dueMillis};

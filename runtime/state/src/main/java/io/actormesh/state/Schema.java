@@ -11,6 +11,9 @@ import org.apache.pekko.persistence.jdbc.journal.JdbcAsyncWriteJournal;
 /** The SQL scripts that create the state tables. */
 final class Schema {
 
+  /** The name of the reminder table. */
+  static final String REMINDERS = "actormesh_reminder";
+
   private Schema() {}
 
   /** Returns the script that creates all tables. The script can run in a single transaction. */

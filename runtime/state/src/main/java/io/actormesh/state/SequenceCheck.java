@@ -93,7 +93,7 @@ final class SequenceCheck implements Extension {
       return Optional.of(sequence.advice());
     }
     boolean advanced =
-        Connections.inTransaction(
+        Jdbc.inTransaction(
             connection,
             transaction -> {
               // Without the lock, a second node could set the sequence back behind new rows.

@@ -34,7 +34,7 @@ final class StateDeletion {
     }
     // The markers of nodes and meshes have reserved service names.
     return delete(
-            connection, ReminderTable.NAME + " WHERE service NOT LIKE '$%' OR service = '$erasure'")
+            connection, Schema.REMINDERS + " WHERE service NOT LIKE '$%' OR service = '$erasure'")
         && empty;
   }
 

@@ -71,7 +71,7 @@ final class Tables {
    */
   void ensure(Connection connection) throws SQLException {
     create(connection, JOURNAL, Schema.persistence(database));
-    create(connection, ReminderTable.NAME, Schema.reminders(database));
+    create(connection, Schema.REMINDERS, Schema.reminders(database));
     if (database.isMySqlDialect()) {
       Collations.requireBinary(connection, database);
     }
@@ -79,7 +79,7 @@ final class Tables {
 
   /** Returns whether the journal and reminder tables exist. */
   static boolean allExist(Connection connection) throws SQLException {
-    return exists(connection, JOURNAL) && exists(connection, ReminderTable.NAME);
+    return exists(connection, JOURNAL) && exists(connection, Schema.REMINDERS);
   }
 
   /**
@@ -137,8 +137,7 @@ final class Tables {
               + (database.plainScript() ? ", or set actormesh.state.create-tables = on" : ""));
     }
     try {
-      var unused =
-          Connections.inTransaction(connection, transaction -> runScript(transaction, script));
+      var unused = Jdbc.inTransaction(connection, transaction -> runScript(transaction, script));
       LOG.info("Created the missing {} schema in {}", table, settings);
     } catch (SQLException e) {
       // Another node may have created the tables concurrently.

@@ -136,7 +136,7 @@ final class TopicTable implements TopicStorage.Messages {
     upTo.forEach((key, last) -> keys.add(new Object[] {prefix + key, last, cutoff.toEpochMilli()}));
     database.run(
         connection ->
-            Connections.inTransaction(
+            Jdbc.inTransaction(
                 connection,
                 transaction -> {
                   Jdbc.batch(transaction, journal.expand(DELETE), keys);

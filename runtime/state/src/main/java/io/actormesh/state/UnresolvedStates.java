@@ -99,6 +99,6 @@ final class UnresolvedStates {
           transaction.rollback();
           return true;
         };
-    return statements.run(connection -> Connections.inTransaction(connection, probe));
+    return statements.run(connection -> Jdbc.inTransaction(connection, probe));
   }
 }

@@ -189,7 +189,7 @@ final class ViewRegistry {
         Jdbc.strings(
             connection, "SELECT table_name FROM actormesh_view WHERE consumer = ?", consumer);
     boolean retired =
-        Connections.inTransaction(
+        Jdbc.inTransaction(
             connection,
             transaction -> {
               Jdbc.update(transaction, "DELETE FROM actormesh_view WHERE consumer = ?", consumer);

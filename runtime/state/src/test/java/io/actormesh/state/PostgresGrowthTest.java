@@ -233,7 +233,7 @@ class PostgresGrowthTest {
 
   @Test
   void lanesOfRemindersTakeTurnsWithoutReadingTheirBacklogs() throws Exception {
-    server.execute(ReminderLanes.index(Database.POSTGRESQL));
+    server.execute(ReminderLaneIndex.create(Database.POSTGRESQL));
     server.execute(
         "insert into actormesh_reminder select 'lease', 'k' || n, 'due', n, 0, n, 0, '3/lease/'"
             + " || case when n % 1000 = 0 then 'small' || n else 'large' || n % 2 end || ';t', 'm'"

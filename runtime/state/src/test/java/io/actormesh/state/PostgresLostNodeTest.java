@@ -109,7 +109,7 @@ class PostgresLostNodeTest {
           Connection node = open(pooler.url());
           Connection other = Sql.connect(pooler.url())) {
         List<String> inTransaction =
-            Connections.inTransaction(
+            Jdbc.inTransaction(
                 node, it -> List.of(show(it, IDLE_TIMEOUT), show(it, "statement_timeout")));
 
         assertThat(inTransaction).containsExactly("5s", "7s");

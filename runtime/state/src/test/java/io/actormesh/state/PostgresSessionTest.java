@@ -69,7 +69,7 @@ class PostgresSessionTest {
       for (String url : List.of(database.url(), pooler.url())) {
         try (Connection connection = open(url)) {
           assertThat(Jdbc.update(connection, RECORD)).isOne();
-          Connections.inTransaction(connection, transaction -> Jdbc.update(transaction, RECORD));
+          Jdbc.inTransaction(connection, transaction -> Jdbc.update(transaction, RECORD));
           Jdbc.batch(connection, RECORD, List.<Object[]>of(new Object[0]));
           Jdbc.run(connection, "BEGIN ISOLATION LEVEL READ COMMITTED; " + RECORD + "; COMMIT");
         }
