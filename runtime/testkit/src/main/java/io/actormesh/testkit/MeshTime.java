@@ -2,6 +2,7 @@ package io.actormesh.testkit;
 
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.StartedNode;
 import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.ScheduledTask;
 import java.time.Duration;
@@ -30,7 +31,7 @@ final class MeshTime {
   synchronized void advance(Duration duration, BooleanSupplier outage) {
     new ClockSteps(clock, this::pollTasks, waiter, outage).advance(duration);
     for (MeshNode node : nodes.get()) {
-      node.schedule().expireTopics(this::passivateAll);
+      StartedNode.of(node).schedule().expireTopics(this::passivateAll);
     }
   }
 
@@ -40,7 +41,7 @@ final class MeshTime {
     long before = attempts(running);
     for (MeshNode node : running) {
       try {
-        tasks.addAll(node.schedule().pollTasks());
+        tasks.addAll(StartedNode.of(node).schedule().pollTasks());
       } catch (IllegalStateException e) {
         tasks.add(ScheduledTask.running("a query of " + node.name() + " (" + e.getMessage() + ")"));
       }
@@ -53,7 +54,7 @@ final class MeshTime {
   }
 
   private static long attempts(List<MeshNode> running) {
-    return running.stream().mapToLong(node -> node.schedule().attempts()).sum();
+    return running.stream().mapToLong(node -> StartedNode.of(node).schedule().attempts()).sum();
   }
 
   private void passivateAll(Entities entities) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.node.StartedNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -55,7 +56,7 @@ final class RouteFixture implements AutoCloseable {
   }
 
   boolean reload(String settings) {
-    return node.managed().reload(() -> builder(settings));
+    return StartedNode.of(node).managed().reload(() -> builder(settings));
   }
 
   /** Replaces the elements of {@code actormesh.ingress.proxy}. */

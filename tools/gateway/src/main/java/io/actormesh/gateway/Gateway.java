@@ -7,6 +7,7 @@ import io.actormesh.runtime.config.SecretValues;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.StartException;
+import io.actormesh.runtime.node.StartedNode;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,7 @@ public final class Gateway {
     settings
         .discardedLists()
         .forEach(warning -> LoggerFactory.getLogger(Gateway.class).warn("{}", warning));
-    reloader.start(node.start().managed(), watched);
+    reloader.start(StartedNode.of(node.start()).managed(), watched);
   }
 
   private static void exit(int code, String message) {

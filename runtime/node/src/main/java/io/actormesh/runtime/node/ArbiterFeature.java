@@ -3,9 +3,6 @@ package io.actormesh.runtime.node;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
-import io.actormesh.runtime.state.StateStore;
-import java.util.Optional;
-import java.util.ServiceLoader;
 
 /** The database as the mesh's arbiter. */
 record ArbiterFeature(Membership membership) implements Feature {
@@ -16,7 +13,7 @@ record ArbiterFeature(Membership membership) implements Feature {
     if (!plan.settings().cluster().hasArbiter() || plan.state().store().isPresent()) {
       return;
     }
-    store(plan)
+    PlannedStorage.arbiter(plan)
         .ifPresentOrElse(
             store -> findings.addAll(store.validate(plan.settings().state())),
             () ->
@@ -26,13 +23,6 @@ record ArbiterFeature(Membership membership) implements Feature {
                         "",
                         "the actormesh-state module is not on the classpath",
                         "Add the dependencies io.actormesh:actormesh-state and org.postgresql:postgresql")));
-  }
-
-  /** Returns the store that provides the arbiter, also for a node without persistent entities. */
-  static Optional<StateStore> store(NodePlan plan) {
-    return plan.settings().cluster().hasArbiter()
-        ? plan.state().store().or(() -> ServiceLoader.load(StateStore.class).findFirst())
-        : Optional.empty();
   }
 
   @Override

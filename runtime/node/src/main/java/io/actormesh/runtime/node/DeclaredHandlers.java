@@ -2,11 +2,9 @@ package io.actormesh.runtime.node;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.HandlerDeclarations;
-import io.actormesh.runtime.ingress.RouteRequest;
 import io.actormesh.runtime.ingress.application.PlainHandler;
 import io.actormesh.runtime.ingress.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.request.HandlerAdmission;
@@ -16,21 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** The plain handlers of an application. Only a node that has any loads this class. */
 record DeclaredHandlers(List<Entry> entries) {
 
   record Entry(HandlerRoute route, RouteHandler handler) {}
-
-  /** A handler whose stage the node uses without waiting for it. */
-  record Staged(RouteHandler.Async async) implements RouteHandler {
-    @Override
-    @SuppressForbidden("Only a handler that wraps this one calls it, and that handler may block.")
-    public HttpResponse handle(RouteRequest request, ServiceClients clients) throws Exception {
-      return async.handle(request, clients).toCompletableFuture().get();
-    }
-  }
 
   DeclaredHandlers with(String route, RouteHandler handler) {
     Entry added =
@@ -62,7 +50,7 @@ record DeclaredHandlers(List<Entry> entries) {
 
   private static PlainHandler bind(Entry entry, ServiceClients clients) {
     RouteHandler.Async async =
-        entry.handler() instanceof Staged staged
+        entry.handler() instanceof StagedHandler staged
             ? staged.async()
             : (request, bound) ->
                 CompletableFuture.completedFuture(entry.handler().handle(request, bound));

@@ -71,7 +71,7 @@ final class DurableParts {
             services,
             system.timers,
             leaving);
-    List<String> verified = StoreFeature.verifiedServices(plan);
+    List<String> verified = PlannedStorage.verifiedServices(plan);
     verifier =
         verified.isEmpty()
             ? Optional.empty()

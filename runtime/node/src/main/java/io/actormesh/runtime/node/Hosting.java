@@ -76,4 +76,9 @@ record Hosting<C>(
   boolean isStateless() {
     return keyed().isEmpty() && !placement().isSingle();
   }
+
+  /** Returns the cluster role of the nodes that can run the given singleton. */
+  static String singletonRole(String service) {
+    return "actormesh-single-" + service;
+  }
 }

@@ -70,7 +70,7 @@ record IngressFeature(
   public void install(FeatureHooks hooks) {
     if (settings.port().isPresent()) {
       hooks.onStart(
-          Phase.OPENING, "open the HTTP port", () -> NodeStart.withBindTimeout(open(hooks)));
+          Phase.OPENING, "open the HTTP port", () -> OpenPorts.withBindTimeout(open(hooks)));
       hooks.detailedWarnings(
           "front-door", () -> ports.ingress().map(IngressPort::warnings).orElse(List.of()));
       hooks.warnings("routes", () -> Stream.ofNullable(ports.reloadFailure).toList());

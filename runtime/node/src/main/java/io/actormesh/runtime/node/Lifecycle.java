@@ -34,34 +34,6 @@ final class Lifecycle {
     GUARDIAN_STOPPED
   }
 
-  /** The shutdown reason of a node that joined the cluster and then failed to start. */
-  enum FailedStart implements CoordinatedShutdown.Reason {
-    INSTANCE
-  }
-
-  /** The shutdown reason of a node that is closed by its application. The JVM keeps running. */
-  enum Closed implements CoordinatedShutdown.Reason {
-    CLOSED
-  }
-
-  /** The shutdown reason of a node whose guardian has thrown an exception. */
-  enum GuardianFailed implements CoordinatedShutdown.Reason {
-    GUARDIAN_FAILED
-  }
-
-  /** The shutdown reason of a running node that cannot use the database of the other hosts. */
-  enum DatabaseRejected implements CoordinatedShutdown.Reason {
-    DATABASE_REJECTED
-  }
-
-  /**
-   * The shutdown reason of a node that served without a majority, and then failed to start the
-   * rest.
-   */
-  enum LateStartFailed implements CoordinatedShutdown.Reason {
-    LATE_START_FAILED
-  }
-
   private final NodeParts parts;
   private final RestartTurn restartTurn;
   private final NodeState state;
@@ -137,7 +109,7 @@ final class Lifecycle {
     return state.isKilled()
         || CoordinatedShutdown.get(parts.system())
             .getShutdownReason()
-            .filter(Closed.CLOSED::equals)
+            .filter(ShutdownReasons.Closed.CLOSED::equals)
             .isPresent();
   }
 
@@ -152,7 +124,11 @@ final class Lifecycle {
     } else {
       LOG.error("Node {} is shutting down because its guardian has failed", parts.name(), cause);
     }
-    var unused = shutDown(cause == null ? Reason.GUARDIAN_STOPPED : GuardianFailed.GUARDIAN_FAILED);
+    var unused =
+        shutDown(
+            cause == null
+                ? Reason.GUARDIAN_STOPPED
+                : ShutdownReasons.GuardianFailed.GUARDIAN_FAILED);
   }
 
   /** Ends the node's access to its database, and then drains and stops the node. */
@@ -178,7 +154,7 @@ final class Lifecycle {
     String cause = "because it cannot use the state database of its mesh. " + problem;
     LOG.error("Node {} is shutting down {}", parts.name(), cause);
     ExitLogLine.logAfter("Node " + parts.name() + " terminated " + cause, terminated);
-    var unused = shutDown(DatabaseRejected.DATABASE_REJECTED);
+    var unused = shutDown(ShutdownReasons.DatabaseRejected.DATABASE_REJECTED);
   }
 
   /** Returns the reason why this node may not use its database, or null if it may. */
@@ -193,12 +169,12 @@ final class Lifecycle {
         terminated);
     LOG.error(
         "Node {} is shutting down because it failed to complete its startup", parts.name(), cause);
-    var unused = shutDown(LateStartFailed.LATE_START_FAILED);
+    var unused = shutDown(ShutdownReasons.LateStartFailed.LATE_START_FAILED);
   }
 
   /** Drains and stops the node like {@link #drainAndStop}, but never exits the JVM. */
   CompletionStage<Done> close() {
-    return shutDown(Closed.CLOSED);
+    return shutDown(ShutdownReasons.Closed.CLOSED);
   }
 
   /**
@@ -223,7 +199,7 @@ final class Lifecycle {
       return shutDown(CoordinatedShutdown.clusterJoinUnsuccessfulReason());
     }
     if (parts.membership().view().selfMember().isPresent()) {
-      return shutDown(FailedStart.INSTANCE);
+      return shutDown(ShutdownReasons.FailedStart.INSTANCE);
     }
     registrations.deregisterAll().whenComplete((ignored, error) -> stopParts());
     return terminated;

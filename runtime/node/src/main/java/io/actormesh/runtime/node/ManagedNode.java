@@ -82,7 +82,7 @@ public final class ManagedNode {
    * @return whether the configuration was applied. Otherwise, the node reports the reason
    */
   public boolean reload(Supplier<MeshNodeBuilder> source) {
-    return new RouteReload(node.parts()).run(() -> source.get().plan());
+    return new RouteReload(node.parts()).run(() -> NodeBuilder.of(source.get()).plan());
   }
 
   /** Returns the operations with which cached test contexts take turns on one schema. */

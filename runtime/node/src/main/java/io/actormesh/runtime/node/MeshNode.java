@@ -1,7 +1,5 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.SuppressForbidden;
-import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -20,17 +18,15 @@ import io.actormesh.throttle.Rate;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.ServiceLoader;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.jetbrains.annotations.ApiStatus;
 
@@ -49,75 +45,52 @@ import org.jetbrains.annotations.ApiStatus;
  * accepts no new calls, completes the calls in flight, and leaves the cluster. No calls are lost
  * during a drain.
  */
-public final class MeshNode implements ServiceClients, AutoCloseable {
-
-  private final NodeAssembly node;
-  private final NodeParts parts;
-
-  MeshNode(NodeAssembly node) {
-    this.node = node;
-    this.parts = node.parts();
-  }
-
-  /** Returns a new builder for a node. */
-  public static MeshNodeBuilder builder() {
-    return new MeshNodeBuilder();
-  }
-
-  NodeParts parts() {
-    return parts;
-  }
-
-  /** Returns the name of this node. */
-  public String name() {
-    return parts.name();
-  }
-
-  @Override
-  public <C> ServiceClient<C> client(ServiceContract<C> contract) {
-    return parts.ownClients().client(contract);
-  }
-
-  @Override
-  public ExternalClient external(String service) {
-    return parts.ownClients().external(service);
-  }
-
-  @Override
-  public ServiceClients forRequest(MeshRequest request) {
-    return parts.ownClients().forRequest(request);
-  }
-
-  @Override
-  public InstantSource clock() {
-    return parts.nodeClients().clock();
-  }
-
-  @Override
-  public <T> Flow<T, T, NotUsed> throttle(String name, Rate rate, ToLongFunction<T> cost) {
-    return parts.nodeClients().throttles().flow(name, rate, cost);
-  }
-
-  @Override
-  public <R> ViewClient<R> view(View<R> view) {
-    return parts.ownClients().view(view);
-  }
-
-  @Override
-  public Entities entities(String service) {
-    return parts.ownClients().entities(service);
-  }
+public abstract class MeshNode implements ServiceClients, AutoCloseable {
 
   /**
-   * {@inheritDoc}
+   * Only the runtime extends this class.
    *
    * @hidden
    */
   @ApiStatus.Internal
-  @Override
-  public Lane lane(ConsumerSettings consumer, String lane) {
-    return parts.ownClients().lane(consumer, lane);
+  protected MeshNode() {}
+
+  /** Returns a new builder for a node. */
+  public static MeshNodeBuilder builder() {
+    // The implementation depends on this package, so a direct reference would form a cycle.
+    return ServiceLoader.load(MeshNodeBuilder.class, MeshNode.class.getClassLoader())
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "The class path lacks META-INF/services/"
+                        + MeshNodeBuilder.class.getName()
+                        + ". Keep the service files of actormesh-runtime when you merge jars."));
   }
+
+  /** Returns the name of this node. */
+  public abstract String name();
+
+  @Override
+  public abstract <C> ServiceClient<C> client(ServiceContract<C> contract);
+
+  @Override
+  public abstract ExternalClient external(String service);
+
+  @Override
+  public abstract ServiceClients forRequest(MeshRequest request);
+
+  @Override
+  public abstract InstantSource clock();
+
+  @Override
+  public abstract <T> Flow<T, T, NotUsed> throttle(String name, Rate rate, ToLongFunction<T> cost);
+
+  @Override
+  public abstract <R> ViewClient<R> view(View<R> view);
+
+  @Override
+  public abstract Entities entities(String service);
 
   /**
    * Starts hosting an additional service on the running node. The returned stage completes when
@@ -126,12 +99,8 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
    *
    * @param behavior creates the behavior of an instance; called once per instance
    */
-  public <C> CompletionStage<Done> host(
-      ServiceContract<C> contract, Supplier<Behavior<C>> behavior) {
-    return parts
-        .hosting()
-        .host(new Hosting<>(contract, Placement.everywhere(), clients -> behavior.get()));
-  }
+  public abstract <C> CompletionStage<Done> host(
+      ServiceContract<C> contract, Supplier<Behavior<C>> behavior);
 
   /**
    * Stops hosting a service on this node. Queued calls are retried on other instances, and started
@@ -141,9 +110,7 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
    * <p>The stage fails for a {@linkplain Placement#single() singleton} or keyed service. The set of
    * such services is fixed when the node starts; drain the node to move them.
    */
-  public CompletionStage<Done> withdraw(String service) {
-    return parts.hosting().withdraw(service);
-  }
+  public abstract CompletionStage<Done> withdraw(String service);
 
   /**
    * Sets the load balancing weight of this node's instances of a service, relative to the instances
@@ -156,116 +123,40 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
    * @throws IllegalArgumentException if the weight is out of range or this node does not host the
    *     service
    */
-  public CompletionStage<Done> weight(String service, int weight) {
-    return parts.hosting().setWeight(service, weight);
-  }
-
-  /**
-   * Returns the event consumers of this node.
-   *
-   * @hidden
-   */
-  @ApiStatus.Internal
-  public NodeConsumers consumers() {
-    return parts.durable().consumers;
-  }
-
-  /**
-   * Returns the clients with which the test kit calls as an authenticated user.
-   *
-   * @hidden
-   */
-  @ApiStatus.Internal
-  public ServiceClients clientsAs(String identity, String... roles) {
-    return new IdentityClients(
-        parts.nodeClients(),
-        parts.name(),
-        identity,
-        Authorities.of(Stream.of(roles).map(Authorities::ofRole)));
-  }
-
-  /**
-   * Returns the steps with which the test kit resets the stored state.
-   *
-   * @hidden
-   */
-  @ApiStatus.Internal
-  public StateReset stateReset() {
-    DurableParts durable = parts.durable();
-    return new StateReset(
-        durable.node, durable.persistence, durable.consumers, durable.keyed.ownerships());
-  }
-
-  /**
-   * Returns the work of this node that depends on the application clock.
-   *
-   * @hidden
-   */
-  @ApiStatus.Internal
-  public NodeSchedule schedule() {
-    return new NodeSchedule(parts.durable(), parts.plan().topics(), parts.nodeClients());
-  }
+  public abstract CompletionStage<Done> weight(String service, int weight);
 
   /** Returns the directory of the mesh's services and their endpoints. */
-  public ServiceDirectory services() {
-    return parts.directory();
-  }
-
-  /**
-   * Returns the effective policies of this node. A policy change applies to all subsequent calls.
-   * However, the codec, execution model and number of instances are read only once, when a service
-   * is first called or hosted.
-   *
-   * @hidden
-   */
-  @ApiStatus.Internal
-  public ConfiguredPolicies policies() {
-    return parts.plan().policies();
-  }
+  public abstract ServiceDirectory services();
 
   /**
    * Returns the controller that changes policies on all nodes of the mesh, including nodes that
    * join later.
    */
-  public MeshPolicies controller() {
-    return parts.controller();
-  }
+  public abstract MeshPolicies controller();
 
   /**
    * Returns whether this node is ready: it has joined the cluster, has announced its services to
    * its peers, and is not draining.
    */
-  public boolean ready() {
-    return parts.state().isReady();
-  }
+  public abstract boolean ready();
 
   /** Returns the port used for cluster membership traffic. */
-  public int clusterPort() {
-    return parts.clusterPort();
-  }
+  public abstract int clusterPort();
 
   /** Returns the port on which other nodes call this node's services. */
-  public int linkPort() {
-    return parts.transport().boundPort();
-  }
+  public abstract int linkPort();
 
   /** Returns the port of the HTTP ingress, or empty if this node has no ingress. */
-  public OptionalInt httpPort() {
-    return parts.ports().http();
-  }
+  public abstract OptionalInt httpPort();
 
   /**
    * Returns the port that serves health probes, metrics and the admin API, or 0 if the {@code
    * actormesh-admin} module is not on the class path.
    */
-  public int adminPort() {
-    return node.admin().port();
-  }
+  public abstract int adminPort();
 
   /** Returns the underlying actor system, for direct access to Pekko features. */
-  public ActorSystem<?> system() {
-    return parts.system();
-  }
+  public abstract ActorSystem<?> system();
 
   /**
    * Returns the reference of the application's {@linkplain MeshNodeBuilder#guardian guardian}.
@@ -273,13 +164,7 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
    * @param <T> the message type of the guardian behavior, which cannot be checked at runtime
    * @throws IllegalStateException if the node was built without a guardian
    */
-  public <T> ActorRef<T> guardian() {
-    if (parts.plan().system().guardian().isEmpty()) {
-      throw new IllegalStateException(
-          "This node has no guardian. Set one with MeshNodeBuilder.guardian.");
-    }
-    return Adapter.toTyped(((ExtendedActorSystem) parts.system().classicSystem()).guardian());
-  }
+  public abstract <T> ActorRef<T> guardian();
 
   /**
    * Drains and stops this node without losing calls, as SIGTERM does. In the {@code prod} profile,
@@ -288,9 +173,7 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
    * @return a stage that completes when the actor system has terminated; repeated calls return the
    *     same stage
    */
-  public CompletionStage<Done> drain() {
-    return node.lifecycle().drainAndStop();
-  }
+  public abstract CompletionStage<Done> drain();
 
   /**
    * Drains this node and blocks until it has terminated, without exiting the JVM. Use this method
@@ -301,34 +184,59 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
    * of an entity or a singleton outlasts the drain.
    */
   @Override
-  @SuppressForbidden(
-      "dependency injection containers close their components sequentially, so close() must block")
-  public void close() {
-    node.lifecycle().close().toCompletableFuture().join();
-  }
+  public abstract void close();
 
   /**
    * Stops this node abruptly to simulate a crash. The node neither drains nor leaves the cluster,
    * and its connections are aborted. Use this method to test how other nodes handle a failure.
    */
-  public CompletionStage<Done> kill() {
-    return node.lifecycle().kill();
-  }
+  public abstract CompletionStage<Done> kill();
 
   /** Returns a stage that completes when this node has terminated for any reason. */
-  public CompletionStage<Done> whenTerminated() {
-    return node.lifecycle().whenTerminated();
-  }
+  public abstract CompletionStage<Done> whenTerminated();
 
   /**
-   * Returns the operations for a container such as Spring.
+   * {@inheritDoc}
    *
    * @hidden
    */
   @ApiStatus.Internal
-  public ManagedNode managed() {
-    return new ManagedNode(node);
-  }
+  @Override
+  public abstract Lane lane(ConsumerSettings consumer, String lane);
+
+  /**
+   * Returns the event consumers of this node.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public abstract NodeConsumers consumers();
+
+  /**
+   * Returns the clients with which the test kit calls as an authenticated user.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public abstract ServiceClients clientsAs(String identity, String... roles);
+
+  /**
+   * Returns the steps with which the test kit resets the stored state.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public abstract StateReset stateReset();
+
+  /**
+   * Returns the effective policies of this node. A policy change applies to all subsequent calls.
+   * However, the codec, execution model and number of instances are read only once, when a service
+   * is first called or hosted.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public abstract ConfiguredPolicies policies();
 
   /**
    * Returns the metrics of this node.
@@ -336,9 +244,7 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
    * @hidden
    */
   @ApiStatus.Internal
-  public CallMetrics metrics() {
-    return parts.metrics();
-  }
+  public abstract CallMetrics metrics();
 
   /**
    * Returns the reasons for which the readiness probe fails.
@@ -346,9 +252,5 @@ public final class MeshNode implements ServiceClients, AutoCloseable {
    * @hidden
    */
   @ApiStatus.Internal
-  public List<String> notReadyReasons() {
-    return ready()
-        ? node.hooks().readiness.stream().flatMap(source -> source.value().get().stream()).toList()
-        : List.of(parts.state().describe());
-  }
+  public abstract List<String> notReadyReasons();
 }

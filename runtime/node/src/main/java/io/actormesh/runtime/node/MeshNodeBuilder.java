@@ -2,48 +2,31 @@ package io.actormesh.runtime.node;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.config.Finding;
-import io.actormesh.runtime.config.VersionCheck;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.events.MessageHandler;
 import io.actormesh.runtime.events.Subscription;
 import io.actormesh.runtime.events.Topic;
-import io.actormesh.runtime.external.Externals;
 import io.actormesh.runtime.health.HealthCheck;
 import io.actormesh.runtime.ingress.AuthenticationScheme;
-import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.HttpFailure;
 import io.actormesh.runtime.ingress.IngressRoutes;
-import io.actormesh.runtime.ingress.openapi.MappedErrors;
-import io.actormesh.runtime.time.Timers;
 import io.actormesh.runtime.view.View;
-import io.actormesh.runtime.warmup.ClassPreloader;
-import io.actormesh.runtime.workflow.WorkflowPlan;
 import io.opentelemetry.api.OpenTelemetry;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jetbrains.annotations.ApiStatus;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A builder that configures and starts a {@link MeshNode}. Not thread-safe.
@@ -81,24 +64,15 @@ import org.jspecify.annotations.Nullable;
  *   </tr>
  * </table>
  */
-public final class MeshNodeBuilder {
+public abstract class MeshNodeBuilder {
 
-  private final List<Hosting<?>> hostings = new ArrayList<>();
-  private final List<DurableEntity<?, ?, ?>> entities = new ArrayList<>();
-  private final List<WorkflowPlan> workflows = new ArrayList<>();
-  private final List<ExposedService<?>> exposed = new ArrayList<>();
-  private final Set<Workflow<?>> exposedInstances = new HashSet<>();
-  private final Set<Workflow<?>> exposedLanes = new HashSet<>();
-  private final List<HttpRoutes> httpRoutes = new ArrayList<>();
-  private final Map<String, Map<String, HealthCheck>> checks = new TreeMap<>();
-  private final Map<String, List<Class<?>>> readTypes = new TreeMap<>();
-  private final List<DeclaredConsumer> consumers = new ArrayList<>();
-  private final ApplicationConfig application = new ApplicationConfig();
-  private Map<String, String> environment = System.getenv();
-  private Consumer<String> observer = part -> {};
-  private @Nullable OpenTelemetry openTelemetry;
-
-  MeshNodeBuilder() {}
+  /**
+   * Only the runtime extends this class.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  protected MeshNodeBuilder() {}
 
   /**
    * Hosts a stateless service on this node, unless {@code MESH_SERVICES} excludes it.
@@ -146,13 +120,10 @@ public final class MeshNodeBuilder {
    * Supplier)}, and gives its behavior access to the clients of other services.
    */
   @CanIgnoreReturnValue
-  public <C> MeshNodeBuilder hostWith(
+  public abstract <C> MeshNodeBuilder hostWith(
       ServiceContract<C> contract,
       Placement placement,
-      Function<ServiceClients, Behavior<C>> behavior) {
-    hostings.add(new Hosting<>(Objects.requireNonNull(contract, "contract"), placement, behavior));
-    return this;
-  }
+      Function<ServiceClients, Behavior<C>> behavior);
 
   /**
    * Hosts a keyed service, which has one actor (entity) per key. For stored state, prefer {@link
@@ -176,14 +147,10 @@ public final class MeshNodeBuilder {
    * its entities access to the clients of other services.
    */
   @CanIgnoreReturnValue
-  public <C> MeshNodeBuilder hostWith(
+  public abstract <C> MeshNodeBuilder hostWith(
       ServiceContract<C> contract,
       KeyedPlacement placement,
-      BiFunction<ServiceClients, String, Behavior<C>> behavior) {
-    Objects.requireNonNull(contract, "contract");
-    hostings.add(new Hosting<>(contract, Placement.everywhere(), Optional.of(placement), behavior));
-    return this;
-  }
+      BiFunction<ServiceClients, String, Behavior<C>> behavior);
 
   /**
    * Declares a view, which {@link ServiceClients#view} can then query. Every node that hosts the
@@ -191,10 +158,7 @@ public final class MeshNodeBuilder {
    * that does not host the source only queries the view, and must use the same database.
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder view(View<?> view) {
-    application.addView(Objects.requireNonNull(view, "view"));
-    return this;
-  }
+  public abstract MeshNodeBuilder view(View<?> view);
 
   /**
    * Adds a consumer of the events of a keyed, event-sourced service that this builder hosts. The
@@ -210,10 +174,7 @@ public final class MeshNodeBuilder {
    * }</pre>
    */
   @CanIgnoreReturnValue
-  public <E> MeshNodeBuilder consume(EventConsumer<E> consumer, EventHandler<E> handler) {
-    consumers.add(HandlerProcessor.declare(consumer, Objects.requireNonNull(handler, "handler")));
-    return this;
-  }
+  public abstract <E> MeshNodeBuilder consume(EventConsumer<E> consumer, EventHandler<E> handler);
 
   /**
    * Hosts a keyed service whose entities are pure functions. The placement needs no {@link
@@ -221,51 +182,21 @@ public final class MeshNodeBuilder {
    * key, or that belongs to a delivery or a reminder, persists its events only once.
    */
   @CanIgnoreReturnValue
-  public <C> MeshNodeBuilder host(DurableEntity<C, ?, ?> entity, KeyedPlacement placement) {
-    return hostEntity(entity, placement, true, entity::withoutSnapshots);
-  }
-
-  @CanIgnoreReturnValue
-  private <C> MeshNodeBuilder hostEntity(
-      DurableEntity<C, ?, ?> entity,
-      KeyedPlacement placement,
-      boolean deduplicatesAll,
-      UnaryOperator<List<StoredType>> essential) {
-    entities.forEach(entity::requireDistinctIds);
-    entities.add(entity);
-    hostings.add(
-        new Hosting<>(
-            entity.contract(),
-            Placement.everywhere(),
-            Optional.of(entity.storedIn(placement)),
-            (clients, key) -> entity.behavior(key, true),
-            deduplicatesAll,
-            essential));
-    return this;
-  }
+  public abstract <C> MeshNodeBuilder host(DurableEntity<C, ?, ?> entity, KeyedPlacement placement);
 
   /**
    * Hosts a workflow as a keyed service with the workflow's name, unless {@code MESH_SERVICES}
    * excludes it. Callers do not need this method.
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder host(Workflow<?> workflow) {
-    HostedWorkflow hosted = new HostedWorkflow(Objects.requireNonNull(workflow, "workflow"));
-    workflows.add(workflow.plan());
-    consumers.add(hosted.consumer());
-    // Each operation of a workflow is idempotent, so it needs no stored key.
-    return hostEntity(
-        hosted.entity(), Placement.keyed("id"), false, events -> workflow.plan().storedTypes());
-  }
+  public abstract MeshNodeBuilder host(Workflow<?> workflow);
 
   /**
    * Exposes a workflow under {@code /<name>/{id}}, with routes that start, signal, cancel, retry,
    * query and await an instance. Any node of the mesh may host the workflow.
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder expose(Workflow<?> workflow) {
-    return exposeWorkflow(workflow, exposedInstances);
-  }
+  public abstract MeshNodeBuilder expose(Workflow<?> workflow);
 
   /**
    * Exposes the lanes of a workflow under {@code /<name>/-/lanes/{lane}}, with routes that limit,
@@ -275,25 +206,7 @@ public final class MeshNodeBuilder {
    * @throws IllegalArgumentException if the workflow has neither lanes nor retries
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder exposeLanes(Workflow<?> workflow) {
-    if (workflow.plan().lanes().isEmpty() && !workflow.plan().hasRetries()) {
-      throw new IllegalArgumentException(
-          "The "
-              + workflow
-              + " has neither lanes nor retries. Declare them, or remove exposeLanes");
-    }
-    return exposeWorkflow(workflow, exposedLanes);
-  }
-
-  /** Replaces an earlier exposure, because a service has one set of routes. */
-  private MeshNodeBuilder exposeWorkflow(Workflow<?> workflow, Set<Workflow<?>> part) {
-    part.add(Objects.requireNonNull(workflow, "workflow"));
-    exposed.removeIf(earlier -> earlier.contract().equals(workflow.contract()));
-    exposed.add(
-        WorkflowRoutes.of(
-            workflow, exposedInstances.contains(workflow), exposedLanes.contains(workflow)));
-    return this;
-  }
+  public abstract MeshNodeBuilder exposeLanes(Workflow<?> workflow);
 
   /**
    * Hosts a topic on this node, unless {@code MESH_SERVICES} excludes its name. The topic's
@@ -301,10 +214,7 @@ public final class MeshNodeBuilder {
    * its hosts must share. Publishers and subscribers need neither this method nor a database.
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder host(Topic<?> topic) {
-    application.topics().host(Objects.requireNonNull(topic, "topic"));
-    return this;
-  }
+  public abstract MeshNodeBuilder host(Topic<?> topic);
 
   /**
    * Subscribes a service that this builder hosts to a topic, which any node of the mesh may host.
@@ -318,15 +228,8 @@ public final class MeshNodeBuilder {
    * }</pre>
    */
   @CanIgnoreReturnValue
-  public <T, C> MeshNodeBuilder subscribe(
-      Subscription<T, C> subscription, MessageHandler<T, C> handler) {
-    application
-        .topics()
-        .subscribe(
-            Objects.requireNonNull(subscription, "subscription"),
-            Objects.requireNonNull(handler, "handler"));
-    return this;
-  }
+  public abstract <T, C> MeshNodeBuilder subscribe(
+      Subscription<T, C> subscription, MessageHandler<T, C> handler);
 
   /**
    * Adds a health check for a service. While any check of a service fails on a node, the service's
@@ -338,29 +241,15 @@ public final class MeshNodeBuilder {
    * @throws IllegalArgumentException if the service already has a check with this name
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder check(ServiceContract<?> contract, String name, HealthCheck check) {
-    Map<String, HealthCheck> checksByName =
-        checks.computeIfAbsent(contract.name(), service -> new TreeMap<>());
-    if (checksByName.putIfAbsent(name, check) != null) {
-      throw new IllegalArgumentException(
-          "name: '"
-              + name
-              + "' (expected: a name that is unique among the health checks of "
-              + contract.name()
-              + ")");
-    }
-    return this;
-  }
+  public abstract MeshNodeBuilder check(
+      ServiceContract<?> contract, String name, HealthCheck check);
 
   /**
    * Exposes a service to HTTP clients. Each operation is available at {@code POST
    * /{service}/{operation}}.
    */
   @CanIgnoreReturnValue
-  public <C> MeshNodeBuilder expose(ServiceContract<C> contract) {
-    exposed.add(ExposedService.of(contract));
-    return this;
-  }
+  public abstract <C> MeshNodeBuilder expose(ServiceContract<C> contract);
 
   /**
    * Exposes a service to HTTP clients, through the declared routes only. See {@link
@@ -370,10 +259,7 @@ public final class MeshNodeBuilder {
    *     all problems
    */
   @CanIgnoreReturnValue
-  public <C> MeshNodeBuilder expose(ServiceContract<C> contract, IngressRoutes<C> routes) {
-    exposed.add(ExposedService.of(contract, routes));
-    return this;
-  }
+  public abstract <C> MeshNodeBuilder expose(ServiceContract<C> contract, IngressRoutes<C> routes);
 
   /**
    * Serves a plain handler on the ingress port, for a protocol that a contract cannot describe. The
@@ -404,10 +290,7 @@ public final class MeshNodeBuilder {
    * @throws io.actormesh.runtime.ingress.RouteException if the route is invalid
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder route(String route, RouteHandler handler) {
-    application.http = application.http.withHandler(route, handler);
-    return this;
-  }
+  public abstract MeshNodeBuilder route(String route, RouteHandler handler);
 
   /**
    * Serves the application's own Pekko HTTP routes on the ingress port, under the ingress's
@@ -427,35 +310,23 @@ public final class MeshNodeBuilder {
    * }</pre>
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder routes(HttpRoutes routes) {
-    httpRoutes.add(Objects.requireNonNull(routes, "routes"));
-    return this;
-  }
+  public abstract MeshNodeBuilder routes(HttpRoutes routes);
 
   /** Sets the function that authenticates the requests of the ingress. */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder authenticator(HttpAuthenticator authenticator) {
-    application.http = application.http.withAuthenticator(authenticator, List.of());
-    return this;
-  }
+  public abstract MeshNodeBuilder authenticator(HttpAuthenticator authenticator);
 
   /**
    * Sets the function that authenticates the requests of the ingress, and tells clients where it
    * expects their credentials.
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder authenticator(
-      List<AuthenticationScheme> schemes, HttpAuthenticator authenticator) {
-    application.http = application.http.withAuthenticator(authenticator, List.copyOf(schemes));
-    return this;
-  }
+  public abstract MeshNodeBuilder authenticator(
+      List<AuthenticationScheme> schemes, HttpAuthenticator authenticator);
 
   /** Sets the function that turns each {@link HttpFailure} into a response. It must not block. */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder errorResponses(Function<HttpFailure, HttpResponse> responses) {
-    application.http = application.http.withErrors(responses, MappedErrors.UNDECLARED);
-    return this;
-  }
+  public abstract MeshNodeBuilder errorResponses(Function<HttpFailure, HttpResponse> responses);
 
   /**
    * Sets the function that turns each {@link HttpFailure} into a response, and describes its
@@ -465,11 +336,8 @@ public final class MeshNodeBuilder {
    * @param statuses all statuses that the function returns, or none if it keeps the default ones
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder errorResponses(
-      Class<?> body, Function<HttpFailure, HttpResponse> responses, int... statuses) {
-    application.http = application.http.withErrors(responses, MappedErrors.of(body, statuses));
-    return this;
-  }
+  public abstract MeshNodeBuilder errorResponses(
+      Class<?> body, Function<HttpFailure, HttpResponse> responses, int... statuses);
 
   /**
    * Sets the application's {@link OpenTelemetry} instance as the source of the node's spans. That
@@ -477,10 +345,7 @@ public final class MeshNodeBuilder {
    * The application is responsible for closing the instance after the node has terminated.
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder openTelemetry(OpenTelemetry instance) {
-    openTelemetry = instance;
-    return this;
-  }
+  public abstract MeshNodeBuilder openTelemetry(OpenTelemetry instance);
 
   /**
    * Overrides the application's configuration with the given settings, as if they were appended to
@@ -496,10 +361,7 @@ public final class MeshNodeBuilder {
    * falls back to it, replaces the application's configuration instead.
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder config(Config settings) {
-    application.add(settings);
-    return this;
-  }
+  public abstract MeshNodeBuilder config(Config settings);
 
   /**
    * Sets the name of the actor system, which is {@code actormesh} by default. All nodes of a mesh
@@ -508,10 +370,7 @@ public final class MeshNodeBuilder {
    * @throws IllegalArgumentException if Pekko does not allow the name
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder systemName(String name) {
-    application.setSystem(application.system().withName(name));
-    return this;
-  }
+  public abstract MeshNodeBuilder systemName(String name);
 
   /**
    * Sets the guardian behavior, which a Pekko application passes to {@code ActorSystem.create}.
@@ -537,10 +396,8 @@ public final class MeshNodeBuilder {
    * @param behavior creates the guardian behavior; called once
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder guardianWith(Function<ServiceClients, ? extends Behavior<?>> behavior) {
-    application.setSystem(application.system().withGuardian(behavior));
-    return this;
-  }
+  public abstract MeshNodeBuilder guardianWith(
+      Function<ServiceClients, ? extends Behavior<?>> behavior);
 
   /**
    * Adds a Pekko {@link Setup} to the actor system, such as a {@code SerializationSetup}, a {@code
@@ -550,10 +407,7 @@ public final class MeshNodeBuilder {
    *     setup is a {@code BootstrapSetup}; use {@link #config} instead
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder setup(Setup setup) {
-    application.setSystem(application.system().withSetup(setup));
-    return this;
-  }
+  public abstract MeshNodeBuilder setup(Setup setup);
 
   /**
    * Allows this node to read a service's persisted events through Pekko's read journal, even if the
@@ -564,30 +418,21 @@ public final class MeshNodeBuilder {
    * @param types the types that the service declares with {@link KeyedPlacement#storing}
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder reading(String service, Class<?>... types) {
-    readTypes.put(service, List.of(types));
-    return this;
-  }
+  public abstract MeshNodeBuilder reading(String service, Class<?>... types);
 
   /**
    * Allows this node to read a service's events like {@link #reading(String, Class...)}, with the
    * type conversions of its contract.
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder reading(ServiceContract<?> service, Class<?>... types) {
-    application.readConversions().put(service.name(), service.conversions());
-    return reading(service.name(), types);
-  }
+  public abstract MeshNodeBuilder reading(ServiceContract<?> service, Class<?>... types);
 
   /**
    * Sets the environment variables to use instead of those of the process. Only {@code MESH_*}
    * variables are read.
    */
   @CanIgnoreReturnValue
-  public MeshNodeBuilder environment(Map<String, String> variables) {
-    environment = Map.copyOf(variables);
-    return this;
-  }
+  public abstract MeshNodeBuilder environment(Map<String, String> variables);
 
   /**
    * Starts the node, and blocks until it has joined the cluster and its services are known to every
@@ -618,20 +463,7 @@ public final class MeshNodeBuilder {
    * Starts the node like {@link #start}, but without waiting for it to become ready. If the
    * configuration is invalid, this method throws the exception instead of returning a failed stage.
    */
-  public CompletionStage<MeshNode> startAsync() {
-    trainIfRequested(ConfigFactory.empty());
-    requireCompatibleLibraries();
-    ClassPreloader preloader = ClassPreloader.start();
-    try {
-      Externals.allowHostHeader();
-
-      return NodeStart.start(plan(), new StartedParts(Timers.system(), observer));
-    } finally {
-      // Preloading is no longer useful, because the synchronous part of startup has either
-      // completed or failed.
-      preloader.stop();
-    }
-  }
+  public abstract CompletionStage<MeshNode> startAsync();
 
   /**
    * Performs a training run and exits the JVM if {@code actormesh.training} is on. Launchers call
@@ -641,24 +473,7 @@ public final class MeshNodeBuilder {
    * @hidden
    */
   @ApiStatus.Internal
-  public void trainIfRequested(Config overrides) {
-    if (application.requestsTraining(overrides, environment)) {
-      TrainingRun.runAndExit(contracts(), hostings);
-    }
-  }
-
-  NodePlan plan() {
-    return NodePlan.of(
-        application,
-        environment,
-        hostings,
-        readTypes,
-        consumers,
-        exposed,
-        httpRoutes,
-        checks,
-        openTelemetry);
-  }
+  public abstract void trainIfRequested(Config overrides);
 
   /**
    * Validates the configuration like {@link #start}, and returns its warnings without starting a
@@ -667,31 +482,7 @@ public final class MeshNodeBuilder {
    * @hidden
    */
   @ApiStatus.Internal
-  public List<Finding> validate() {
-    return plan().warnings();
-  }
-
-  /**
-   * Verifies that the library versions on the class path are compatible. Runs first because every
-   * later step uses these libraries.
-   */
-  private static void requireCompatibleLibraries() {
-    List<String> conflicts =
-        VersionCheck.checkCoreLibraries(MeshNodeBuilder.class.getClassLoader());
-    if (!conflicts.isEmpty()) {
-      throw new StartException("Incompatible library versions on the class path.", conflicts, null);
-    }
-  }
-
-  /**
-   * Sets a listener that receives the name of each started component and startup step. Tests use it
-   * to observe startup and to inject failures.
-   */
-  @CanIgnoreReturnValue
-  MeshNodeBuilder observer(Consumer<String> listener) {
-    observer = listener;
-    return this;
-  }
+  public abstract List<Finding> validate();
 
   /**
    * Returns whether the node exposes a service, or has plain handlers or Pekko HTTP routes.
@@ -699,9 +490,7 @@ public final class MeshNodeBuilder {
    * @hidden
    */
   @ApiStatus.Internal
-  public boolean hasRoutes() {
-    return !exposed.isEmpty() || !httpRoutes.isEmpty() || application.http.handlers() != null;
-  }
+  public abstract boolean hasRoutes();
 
   /**
    * Returns the contracts of the hosted and the exposed services.
@@ -709,15 +498,7 @@ public final class MeshNodeBuilder {
    * @hidden
    */
   @ApiStatus.Internal
-  public List<ServiceContract<?>> contracts() {
-    Map<String, ServiceContract<?>> contracts = new TreeMap<>();
-    hostings.forEach(hosting -> contracts.put(hosting.contract().name(), hosting.contract()));
-    // A lambda here would load the ingress classes, which may not be on the class path.
-    for (ExposedService<?> service : exposed) {
-      contracts.put(service.contract().name(), service.contract());
-    }
-    return List.copyOf(contracts.values());
-  }
+  public abstract List<ServiceContract<?>> contracts();
 
   /**
    * Makes the node follow the lifecycle of a container.
@@ -726,8 +507,5 @@ public final class MeshNodeBuilder {
    */
   @ApiStatus.Internal
   @CanIgnoreReturnValue
-  public MeshNodeBuilder container(NodeContainer container) {
-    application.setContainer(container);
-    return this;
-  }
+  public abstract MeshNodeBuilder container(NodeContainer container);
 }

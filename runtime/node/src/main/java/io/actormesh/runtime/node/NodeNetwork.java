@@ -100,7 +100,7 @@ final class NodeNetwork {
     node.metrics.addMemoryBudget(host::memory);
     node.metrics.addMemoryBudget(transport::memory);
     node.tls.ifPresent(clusterTls -> renewOnReload(transport, clusterTls));
-    Optional<StateStore> arbiter = ArbiterFeature.store(plan);
+    Optional<StateStore> arbiter = PlannedStorage.arbiter(plan);
     StateSettings database = plan.settings().state();
     String mesh = plan.settings().cluster().name();
     this.membership =
@@ -111,8 +111,8 @@ final class NodeNetwork {
                 NodeSystem.clock(),
                 node.callbacks.executor(),
                 arbiter.map(store -> store.arbiter(database, mesh)),
-                AdmissionFeature.databaseUse(plan, arbiter, node.tls),
-                AdmissionFeature.isStateful(plan)));
+                PlannedStorage.databaseUse(plan, arbiter, node.tls),
+                PlannedStorage.isStateful(plan)));
     membership
         .database()
         .ifPresent(

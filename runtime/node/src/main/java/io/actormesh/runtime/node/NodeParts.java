@@ -163,7 +163,7 @@ final class NodeParts {
     Optional<String> unmet =
         plan.state()
             .store()
-            .or(() -> ArbiterFeature.store(plan))
+            .or(() -> PlannedStorage.arbiter(plan))
             .or(() -> PolicyLocations.storeWithoutArbiter(plan))
             .flatMap(store -> store.unmetRequirement(plan.settings().state()));
     if (unmet.isPresent()) {

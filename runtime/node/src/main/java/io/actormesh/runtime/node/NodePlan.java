@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.apache.pekko.Version;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +80,8 @@ record NodePlan(
       List<ExposedService<?>> exposed,
       List<HttpRoutes> httpRoutes,
       Map<String, Map<String, HealthCheck>> checks,
-      @Nullable OpenTelemetry openTelemetry) {
+      @Nullable OpenTelemetry openTelemetry,
+      BiConsumer<NodePlan, Findings> featureChecks) {
     Findings findings = new Findings();
     ApplicationSystem system = applicationConfig.system();
     NodeTopics topics = applicationConfig.topics().plan(services, findings);
@@ -171,7 +173,7 @@ record NodePlan(
             findings,
             openTelemetry);
     plan.checkReassemblyLimit();
-    Feature.validateAll(plan, findings);
+    featureChecks.accept(plan, findings);
     findings.throwIfAny();
     return plan;
   }

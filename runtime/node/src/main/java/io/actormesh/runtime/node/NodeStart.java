@@ -9,7 +9,6 @@ import io.actormesh.runtime.config.NodeSettings.Profile;
 import io.actormesh.runtime.durable.store.StoreVerifier;
 import io.actormesh.runtime.node.FeatureHooks.Phase;
 import io.actormesh.runtime.node.StartedParts.StopPhase;
-import io.actormesh.runtime.time.Timers;
 import io.actormesh.runtime.warmup.StartupCache;
 import io.actormesh.runtime.warmup.WarmUp;
 import java.time.Duration;
@@ -30,12 +29,6 @@ final class NodeStart {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
 
-  /**
-   * The timeout for opening a port. Binding is nearly instantaneous, so the timeout only detects an
-   * HTTP server that hangs.
-   */
-  private static final Duration BIND_TIMEOUT = Duration.ofSeconds(60);
-
   private final NodeAssembly assembly;
   private final NodeParts node;
   private final StartedParts parts;
@@ -50,7 +43,7 @@ final class NodeStart {
     this.assembly = assembly;
     this.node = assembly.parts();
     this.parts = parts;
-    this.meshNode = new MeshNode(assembly);
+    this.meshNode = new StartedNode(assembly);
     this.majoritySteps =
         new MajoritySteps(
             node.membership().whenServingWithoutMajority(),
@@ -141,7 +134,7 @@ final class NodeStart {
     assembly.periodicTasks().start();
     CompletionStage<Done> warmedUp = startWarmUp();
     // Open the admin port first, so that health probes get a response while the node is joining.
-    return withBindTimeout(runStep("open the admin port", assembly.admin()::open))
+    return OpenPorts.withBindTimeout(runStep("open the admin port", assembly.admin()::open))
         .thenCompose(
             open ->
                 majoritySteps.run(
@@ -194,10 +187,6 @@ final class NodeStart {
     currentStep = name;
     parts.onStep(name);
     return next.get();
-  }
-
-  static <T> CompletionStage<T> withBindTimeout(CompletionStage<T> opened) {
-    return Timers.system().orTimeout(opened.toCompletableFuture().copy(), BIND_TIMEOUT);
   }
 
   /** Starts the warm-up in the background, and returns a stage that completes when it has ended. */
@@ -300,7 +289,7 @@ final class NodeStart {
     assembly.consulRegistrations().publish(http, assembly.admin()::notReadyReasons);
     node.controller().warmUp();
     Optional<String> exclusion =
-        node.membership().exclusion().filter(any -> AdmissionFeature.isStateful(node.plan()));
+        node.membership().exclusion().filter(any -> PlannedStorage.isStateful(node.plan()));
     if (exclusion.isPresent()) {
       LOG.warn("Node {} has started, but is not ready. {}", node.name(), exclusion.get());
       return Done.getInstance();

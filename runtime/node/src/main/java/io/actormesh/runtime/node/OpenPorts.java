@@ -1,11 +1,20 @@
 package io.actormesh.runtime.node;
 
+import io.actormesh.runtime.time.Timers;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP ports that a node has opened. Thread-safe. */
 final class OpenPorts {
+
+  /**
+   * The timeout for opening a port. Binding is nearly instantaneous, so the timeout only detects an
+   * HTTP server that hangs.
+   */
+  private static final Duration BIND_TIMEOUT = Duration.ofSeconds(60);
 
   private volatile @Nullable IngressPort ingress;
 
@@ -24,5 +33,9 @@ final class OpenPorts {
   OptionalInt http() {
     IngressPort open = ingress;
     return open == null ? OptionalInt.empty() : OptionalInt.of(open.port());
+  }
+
+  static <T> CompletionStage<T> withBindTimeout(CompletionStage<T> opened) {
+    return Timers.system().orTimeout(opened.toCompletableFuture().copy(), BIND_TIMEOUT);
   }
 }

@@ -28,7 +28,7 @@ public interface RouteHandler {
 
   /** Returns a handler that holds no thread while the stage of its response is incomplete. */
   static RouteHandler async(Async handler) {
-    return new DeclaredHandlers.Staged(requireNonNull(handler, "handler"));
+    return new StagedHandler(requireNonNull(handler, "handler"));
   }
 
   /** A handler that returns a stage of its response. */

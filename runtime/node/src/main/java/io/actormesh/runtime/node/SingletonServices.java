@@ -31,8 +31,6 @@ final class SingletonServices {
 
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(SingletonServices.class);
 
-  private static final String ROLE_PREFIX = "actormesh-single-";
-
   /**
    * The dispatcher of the singleton actors. It is separate from the application's threads, so that
    * a handoff proceeds even when those threads are busy.
@@ -82,11 +80,6 @@ final class SingletonServices {
             running::isEmpty, () -> candidateServices.stream().anyMatch(host::isHosted));
   }
 
-  /** Returns the cluster role of the nodes that can run the given service. */
-  static String role(String service) {
-    return ROLE_PREFIX + service;
-  }
-
   boolean isCandidate(String service) {
     return candidateServices.contains(service);
   }
@@ -115,7 +108,7 @@ final class SingletonServices {
     ClusterSingletonManagerSettings settings =
         ClusterSingletonManagerSettings.create(
                 PekkoDefaults.section(plan.application(), "pekko.cluster.singleton"))
-            .withRole(role(service))
+            .withRole(Hosting.singletonRole(service))
             .withRemovalMargin(
                 scala.jdk.javaapi.DurationConverters.toScala(
                     lease.expiresBeforeRemoval() ? MIN_REMOVAL_MARGIN : Duration.ZERO));
@@ -125,7 +118,8 @@ final class SingletonServices {
         ClusterSingletonManager.props(singleton, SingletonActor.Command.stop(), settings)
             .withDispatcher(DISPATCHER);
     var unused =
-        ((ExtendedActorSystem) system.classicSystem()).systemActorOf(manager, role(service));
+        ((ExtendedActorSystem) system.classicSystem())
+            .systemActorOf(manager, Hosting.singletonRole(service));
   }
 
   /**

@@ -9,7 +9,6 @@ import io.actormesh.runtime.node.FeatureHooks.Phase;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** The verification that the node has the same database as the other hosts of its services. */
 record StoreFeature(
@@ -19,27 +18,6 @@ record StoreFeature(
     Optional<HistoryChanges> history,
     Supplier<RegistrySnapshot> registry)
     implements Feature {
-
-  /**
-   * Returns the services whose database the node verifies: those that it stores, and the sources of
-   * its views. An embedded database is never shared, which the keyed services check themselves.
-   */
-  static List<String> verifiedServices(NodePlan plan) {
-    return plan.settings().state().embedded() ? List.of() : storedServices(plan);
-  }
-
-  private static List<String> storedServices(NodePlan plan) {
-    if (plan.state().store().isEmpty()) {
-      return List.of();
-    }
-    return Stream.concat(
-            plan.hostings().stream()
-                .filter(hosting -> !hosting.stored().isEmpty())
-                .map(hosting -> hosting.contract().name()),
-            plan.views().stream().map(view -> view.table().service()))
-        .distinct()
-        .toList();
-  }
 
   private void checkDirectory() {
     RegistrySnapshot snapshot = registry.get();
@@ -53,7 +31,7 @@ record StoreFeature(
 
   @Override
   public void install(FeatureHooks hooks) {
-    List<String> stored = storedServices(plan);
+    List<String> stored = PlannedStorage.storedServices(plan);
     if (verifier.isEmpty() && !stored.isEmpty()) {
       hooks.onStart(
           Phase.JOINED,

@@ -90,11 +90,11 @@ final class SystemConfig {
     if (!application.getBoolean(DRAIN_ON_JVM_EXIT)) {
       values.put("pekko.jvm-shutdown-hooks", false);
     }
-    override(Lifecycle.FailedStart.class, "exit-jvm", false);
-    override(Lifecycle.Closed.class, "exit-jvm", false);
-    override(Lifecycle.GuardianFailed.class, "exit-code", 1);
-    override(Lifecycle.LateStartFailed.class, "exit-code", 1);
-    override(Lifecycle.DatabaseRejected.class, "exit-code", 1);
+    override(ShutdownReasons.FailedStart.class, "exit-jvm", false);
+    override(ShutdownReasons.Closed.class, "exit-jvm", false);
+    override(ShutdownReasons.GuardianFailed.class, "exit-code", 1);
+    override(ShutdownReasons.LateStartFailed.class, "exit-code", 1);
+    override(ShutdownReasons.DatabaseRejected.class, "exit-code", 1);
     // Pekko uses daemon threads, so that a stuck actor system cannot prevent the JVM from exiting.
     // ProcessHold keeps the JVM alive while the node runs.
     values.put(DAEMONIC, true);
@@ -115,7 +115,7 @@ final class SystemConfig {
     List<String> roles = new ArrayList<>(plan.application().getStringList(ROLES));
     for (Hosting<?> hosting : plan.hostings()) {
       if (hosting.placement().isSingle()) {
-        roles.add(SingletonServices.role(hosting.contract().name()));
+        roles.add(Hosting.singletonRole(hosting.contract().name()));
       }
       if (hosting.keyed().isPresent()) {
         roles.add(KeyedServices.role(hosting.contract().name()));
@@ -123,7 +123,7 @@ final class SystemConfig {
         values.put("pekko.cluster.sharding.distributed-data.majority-min-cap", 0);
       }
     }
-    if (!StoreFeature.verifiedServices(plan).isEmpty()) {
+    if (!PlannedStorage.verifiedServices(plan).isEmpty()) {
       roles.add(StoreVerifier.ROLE);
       roles.add(HistoryChanges.ROLE);
     }

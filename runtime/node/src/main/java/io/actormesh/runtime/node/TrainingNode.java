@@ -63,7 +63,7 @@ final class TrainingNode {
         MeshNode node = start(config(http.upstreamAddress()))) {
       callService(node);
       sendHttpRequests(node);
-      NodeParts parts = node.parts();
+      NodeParts parts = StartedNode.of(node).parts();
       WarmUp.train(parts.warmUp(), HAS_INGRESS ? () -> IngressStart.settings(parts.plan()) : null);
     }
   }
@@ -97,7 +97,14 @@ final class TrainingNode {
 
   private static void sendHttpRequests(MeshNode node) throws IOException {
     SocketFactory tls =
-        node.parts().tls().orElseThrow().credentials().current().context().getSocketFactory();
+        StartedNode.of(node)
+            .parts()
+            .tls()
+            .orElseThrow()
+            .credentials()
+            .current()
+            .context()
+            .getSocketFactory();
     for (int i = 0; i < PROBES && OptionalModule.ADMIN.isPresent(); i++) {
       for (String path : List.of("/health/startup", "/health/live", "/metrics")) {
         TrainingHttp.get(tls, node.adminPort(), path);

@@ -55,7 +55,7 @@ class FailedStartTest {
   static void startOnce() throws Exception {
     earlierThreads = Thread.getAllStackTraces().keySet();
     ports = Stream.generate(UnusedPorts::next).limit(4).toList();
-    MeshNode node = node().observer(STEPS::add).start();
+    MeshNode node = NodeBuilder.of(node()).observer(STEPS::add).start();
     assertThat(node.ready()).isTrue();
     node.drain().toCompletableFuture().get(30, TimeUnit.SECONDS);
     assertNoLeaks();
@@ -116,8 +116,7 @@ class FailedStartTest {
 
   private static void assertStartFailsAt(String step, Config settings) {
     MeshNodeBuilder node =
-        node()
-            .config(settings)
+        NodeBuilder.of(node().config(settings))
             .observer(
                 current -> {
                   if (current.equals(step)) {

@@ -354,7 +354,8 @@ class HttpRoutesTest {
             List.of(),
             List.of(HttpRoutesTest::routes),
             Map.of(),
-            null);
+            null,
+            Feature::validateAll);
 
     assertThat(plan.warnings())
         .filteredOn(finding -> finding.path().startsWith("pekko.http"))

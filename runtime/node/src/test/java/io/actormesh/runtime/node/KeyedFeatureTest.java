@@ -21,9 +21,11 @@ class KeyedFeatureTest {
   @Test
   void nodeReplicatesTheAllocationBeforeItJoins() throws Exception {
     NodePlan plan =
-        MeshNode.builder()
-            .environment(Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0"))
-            .host(EchoService.CONTRACT, Placement.keyed("name"), key -> EchoService.create())
+        NodeBuilder.of(
+                MeshNode.builder()
+                    .environment(Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0"))
+                    .host(
+                        EchoService.CONTRACT, Placement.keyed("name"), key -> EchoService.create()))
             .plan();
     String replicator =
         "/system/sharding/" + KeyedServices.role(EchoService.CONTRACT.name()) + "Replicator";

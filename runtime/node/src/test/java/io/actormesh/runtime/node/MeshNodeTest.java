@@ -78,7 +78,7 @@ class MeshNodeTest {
   @Execution(ExecutionMode.CONCURRENT)
   void closeTerminatesNodeWithoutExitingJvm() {
     MeshNode other = MeshNode.builder().environment(FREE_PORTS).start();
-    String reason = '"' + Lifecycle.Closed.class.getName() + '"';
+    String reason = '"' + ShutdownReasons.Closed.class.getName() + '"';
     String key = "pekko.coordinated-shutdown.reason-overrides." + reason + ".exit-jvm";
     assertThat(other.system().settings().config().getBoolean(key)).isFalse();
     other.close();

@@ -63,7 +63,8 @@ class NodeConfigTest {
             List.of(),
             List.of(),
             Map.of(),
-            null);
+            null,
+            Feature::validateAll);
     return new NodeConfig(plan);
   }
 }

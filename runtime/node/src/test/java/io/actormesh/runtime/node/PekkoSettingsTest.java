@@ -301,7 +301,8 @@ class PekkoSettingsTest {
             List.of(),
             List.of(),
             Map.of(),
-            null);
+            null,
+            Feature::validateAll);
     NodeConfig config = new NodeConfig(plan);
     List<Finding> warnings =
         Stream.concat(plan.warnings().stream(), config.warnings().stream())

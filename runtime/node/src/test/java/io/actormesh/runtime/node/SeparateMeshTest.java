@@ -45,6 +45,15 @@ class SeparateMeshTest {
     ApplicationConfig config = new ApplicationConfig();
     config.add(ConfigFactory.parseString(settings));
     return NodePlan.of(
-        config, Map.of(), List.of(), Map.of(), List.of(), List.of(), List.of(), Map.of(), null);
+        config,
+        Map.of(),
+        List.of(),
+        Map.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Map.of(),
+        null,
+        Feature::validateAll);
   }
 }

@@ -96,9 +96,10 @@ class WarmUpTest {
   }
 
   private static NodePlan plan() {
-    return MeshNode.builder()
-        .environment(Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0"))
-        .host(EchoService.CONTRACT, Placement.keyed("name"), key -> EchoService.create())
+    return NodeBuilder.of(
+            MeshNode.builder()
+                .environment(Map.of("MESH_PORT", "0", "MESH_ADMIN_PORT", "0"))
+                .host(EchoService.CONTRACT, Placement.keyed("name"), key -> EchoService.create()))
         .plan();
   }
 

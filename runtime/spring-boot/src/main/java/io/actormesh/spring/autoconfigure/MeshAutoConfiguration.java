@@ -6,6 +6,7 @@ import io.actormesh.runtime.config.LoadedSettings;
 import io.actormesh.runtime.context.Framework;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
+import io.actormesh.runtime.node.StartedNode;
 import io.actormesh.runtime.telemetry.prometheus.MicrometerBridge;
 import io.actormesh.runtime.time.Timers;
 import io.actormesh.spring.MeshNodeCustomizer;
@@ -116,9 +117,9 @@ public final class MeshAutoConfiguration {
   SmartInitializingSingleton meshIntegration(
       ConfigurableApplicationContext context, MeshNode node, SpringFramework framework) {
     return () -> {
-      framework.onBeansCreated(node.managed(), context.getBeanFactory());
+      framework.onBeansCreated(StartedNode.of(node).managed(), context.getBeanFactory());
       Framework.install(framework);
-      new StartupReport(context, node.managed()).warnings().forEach(LOG::warn);
+      new StartupReport(context, StartedNode.of(node).managed()).warnings().forEach(LOG::warn);
     };
   }
 

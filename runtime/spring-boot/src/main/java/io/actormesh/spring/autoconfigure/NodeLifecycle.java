@@ -1,6 +1,7 @@
 package io.actormesh.spring.autoconfigure;
 
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.StartedNode;
 import io.actormesh.runtime.time.Threads;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
@@ -110,7 +111,7 @@ final class NodeLifecycle
 
   private void becomeReady() {
     // A runner may have closed the application.
-    if (!closing && !node.managed().wasStoppedByApplication()) {
+    if (!closing && !StartedNode.of(node).managed().wasStoppedByApplication()) {
       var unused = container.release();
       container.awaitNode();
     }
@@ -129,7 +130,7 @@ final class NodeLifecycle
 
   private void onClosing() {
     closing = true;
-    node.managed().announceDrain();
+    StartedNode.of(node).managed().announceDrain();
     // Spring stops the dependents of a bean first, whatever their phase. The dependencies are added
     // only now, because they would also change the order in which the beans start.
     ConfigurableListableBeanFactory beans = context.getBeanFactory();
@@ -151,7 +152,7 @@ final class NodeLifecycle
   }
 
   private void onNodeTerminated() {
-    if (closing || node.managed().wasStoppedByApplication()) {
+    if (closing || StartedNode.of(node).managed().wasStoppedByApplication()) {
       return;
     }
     Thread thread =

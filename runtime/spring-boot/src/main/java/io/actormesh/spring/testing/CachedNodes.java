@@ -3,6 +3,7 @@ package io.actormesh.spring.testing;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.SharedSchema;
+import io.actormesh.runtime.node.StartedNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +45,7 @@ final class CachedNodes {
     Entry(ApplicationContext context, MeshNode node) {
       this.context = context;
       this.node = node;
-      this.schema = node.managed().sharedSchema();
+      this.schema = StartedNode.of(node).managed().sharedSchema();
     }
   }
 

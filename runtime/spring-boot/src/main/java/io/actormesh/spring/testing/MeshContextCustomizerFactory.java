@@ -2,7 +2,7 @@ package io.actormesh.spring.testing;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.StartedNode;
 import java.util.List;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
@@ -52,8 +52,8 @@ public final class MeshContextCustomizerFactory implements ContextCustomizerFact
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-      // A mock returns null.
-      if (bean instanceof MeshNode node && node.managed() != null) {
+      // A mock is not a StartedNode.
+      if (bean instanceof StartedNode node) {
         CachedNodes.INSTANCE.add(context, node);
       }
       return bean;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.StartedNode;
 import io.actormesh.spring.MeshNodeCustomizer;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
@@ -122,6 +123,7 @@ class DatabaseTest {
   }
 
   private static List<String> warnings(ConfigurableApplicationContext context) {
-    return new StartupReport(context, context.getBean(MeshNode.class).managed()).warnings();
+    return new StartupReport(context, StartedNode.of(context.getBean(MeshNode.class)).managed())
+        .warnings();
   }
 }

@@ -12,6 +12,7 @@ import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.node.MeshNode;
+import io.actormesh.runtime.node.StartedNode;
 import io.actormesh.spring.MeshNodeCustomizer;
 import io.actormesh.testkit.MeshCluster;
 import java.net.URI;
@@ -340,7 +341,7 @@ class SecurityTest {
 
   @Test
   void exposedServiceThatBypassesSpringSecurityIsReported() {
-    assertThat(new StartupReport(context, mesh.node(0).managed()).warnings())
+    assertThat(new StartupReport(context, StartedNode.of(mesh.node(0)).managed()).warnings())
         .singleElement()
         .asString()
         .contains("Spring Security", "the service vault", "actormesh.ingress.auth");
