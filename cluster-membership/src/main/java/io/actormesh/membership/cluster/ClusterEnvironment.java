@@ -1,8 +1,8 @@
 package io.actormesh.membership.cluster;
 
 import io.actormesh.membership.NodeId;
-import io.actormesh.membership.formation.HostPort;
 import io.actormesh.membership.formation.PortProbe;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.membership.lease.LeaseEnvironment;
 import io.actormesh.membership.lease.LeaseHeartbeat;
 import io.actormesh.membership.lease.MajorityLease;

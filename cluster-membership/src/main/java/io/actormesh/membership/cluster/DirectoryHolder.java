@@ -1,7 +1,7 @@
 package io.actormesh.membership.cluster;
 
 import io.actormesh.membership.NodeId;
-import io.actormesh.membership.formation.DirectoryLock;
+import io.actormesh.membership.formation.known.DirectoryLock;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.actormesh.membership.cluster;
 
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeDescriptor;
-import io.actormesh.membership.formation.DiscoveredNodes;
-import io.actormesh.membership.formation.RosterKeeper;
+import io.actormesh.membership.formation.roster.RosterKeeper;
+import io.actormesh.membership.formation.settings.DiscoveredNodes;
 import io.actormesh.membership.kubernetes.LeaseRoster;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.runtime.time.Timers;

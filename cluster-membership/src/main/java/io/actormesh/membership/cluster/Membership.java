@@ -14,17 +14,17 @@ import io.actormesh.membership.Registry;
 import io.actormesh.membership.Subscription;
 import io.actormesh.membership.database.DatabaseClient;
 import io.actormesh.membership.formation.Admission;
-import io.actormesh.membership.formation.ContactPoints;
-import io.actormesh.membership.formation.DuplicateMeshDetector;
-import io.actormesh.membership.formation.Guests;
-import io.actormesh.membership.formation.HostPort;
-import io.actormesh.membership.formation.Joiner;
-import io.actormesh.membership.formation.KnownMeshFile;
 import io.actormesh.membership.formation.KnownMeshKeeper;
 import io.actormesh.membership.formation.LinkPortCheck;
 import io.actormesh.membership.formation.MajorityState;
 import io.actormesh.membership.formation.ProbeResponder;
-import io.actormesh.membership.formation.Recovery;
+import io.actormesh.membership.formation.arbiter.Guests;
+import io.actormesh.membership.formation.join.ContactPoints;
+import io.actormesh.membership.formation.join.DuplicateMeshDetector;
+import io.actormesh.membership.formation.join.Joiner;
+import io.actormesh.membership.formation.known.KnownMeshFile;
+import io.actormesh.membership.formation.recovery.Recovery;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.logging.NonBlockingLogger;
@@ -398,8 +398,8 @@ public final class Membership {
   /**
    * Joins the cluster. The stage completes once this node is up and has either received the
    * registry entry of every reachable member or waited for the confirm timeout. The stage fails
-   * with {@link io.actormesh.membership.formation.JoinFailedException} if the node stops first, or
-   * if the join timeout expires, in which case the actor system shuts down.
+   * with {@link io.actormesh.membership.formation.rule.JoinFailedException} if the node stops
+   * first, or if the join timeout expires, in which case the actor system shuts down.
    */
   public CompletionStage<MembershipView> join() {
     return Joiner.join(

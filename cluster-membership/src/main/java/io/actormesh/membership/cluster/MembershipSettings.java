@@ -2,7 +2,7 @@ package io.actormesh.membership.cluster;
 
 import io.actormesh.membership.arbiter.ArbiterStore;
 import io.actormesh.membership.database.DatabaseUse;
-import io.actormesh.membership.formation.FormationSettings;
+import io.actormesh.membership.formation.settings.FormationSettings;
 import io.actormesh.membership.registry.RegistrySettings;
 import java.nio.file.Path;
 import java.time.Duration;

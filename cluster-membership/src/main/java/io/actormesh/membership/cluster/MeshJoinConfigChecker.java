@@ -1,7 +1,7 @@
 package io.actormesh.membership.cluster;
 
 import com.typesafe.config.Config;
-import io.actormesh.membership.formation.CommonSettings;
+import io.actormesh.membership.formation.settings.CommonSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

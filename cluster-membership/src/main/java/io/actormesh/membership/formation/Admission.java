@@ -5,7 +5,13 @@ import io.actormesh.membership.NodeId;
 import io.actormesh.membership.database.DatabaseClient;
 import io.actormesh.membership.database.DatabaseReport;
 import io.actormesh.membership.database.FoundingRule.Decision;
-import io.actormesh.membership.formation.FormationRule.Verdict;
+import io.actormesh.membership.formation.arbiter.ArbiterDiagnosis;
+import io.actormesh.membership.formation.arbiter.DatabaseCheck;
+import io.actormesh.membership.formation.arbiter.Strangers;
+import io.actormesh.membership.formation.roster.RosterKeeper;
+import io.actormesh.membership.formation.rule.FormationRule.Verdict;
+import io.actormesh.membership.formation.rule.Obstacle;
+import io.actormesh.membership.formation.settings.HostPort;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +60,7 @@ public final class Admission implements DatabaseCheck.Evidence {
     return obstacle().map(Obstacle::describe);
   }
 
-  Optional<Obstacle> obstacle() {
+  public Optional<Obstacle> obstacle() {
     return hasJoined()
         ? Optional.empty()
         : databaseObstacle()
@@ -102,7 +108,7 @@ public final class Admission implements DatabaseCheck.Evidence {
   }
 
   /** Returns the reason not to form a mesh yet, if another one may use the database. */
-  Optional<Verdict> otherMeshes() {
+  public Optional<Verdict> otherMeshes() {
     Decision decision = database.map(DatabaseClient::mayForm).orElseGet(Decision.Proceed::new);
     if (decision instanceof Decision.Wait wait) {
       return Optional.of(new Verdict.Wait(wait.reason(), false));

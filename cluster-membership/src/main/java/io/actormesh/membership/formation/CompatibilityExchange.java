@@ -1,6 +1,8 @@
 package io.actormesh.membership.formation;
 
 import io.actormesh.membership.MembershipView;
+import io.actormesh.membership.formation.settings.CommonSettings;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.membership.registry.PeerActors;
 import java.time.Duration;
 import java.util.List;

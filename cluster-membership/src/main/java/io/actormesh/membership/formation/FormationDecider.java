@@ -5,8 +5,21 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.typesafe.config.Config;
 import io.actormesh.membership.MembershipView;
-import io.actormesh.membership.formation.FormationRule.Verdict;
-import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.membership.formation.arbiter.ArbiterRule;
+import io.actormesh.membership.formation.known.KnownMesh;
+import io.actormesh.membership.formation.known.RememberedCluster;
+import io.actormesh.membership.formation.roster.RosterFormation;
+import io.actormesh.membership.formation.roster.RosterKeeper;
+import io.actormesh.membership.formation.rule.FormationCandidates;
+import io.actormesh.membership.formation.rule.FormationPromise;
+import io.actormesh.membership.formation.rule.FormationRule;
+import io.actormesh.membership.formation.rule.FormationRule.Verdict;
+import io.actormesh.membership.formation.rule.Obstacle;
+import io.actormesh.membership.formation.rule.ProbeResult;
+import io.actormesh.membership.formation.rule.ProbeResult.NodeStatus;
+import io.actormesh.membership.formation.rule.SystemNameCheck;
+import io.actormesh.membership.formation.settings.FormationSettings;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.lease.Quorum;
 import io.actormesh.membership.logging.NonBlockingLogger;
@@ -38,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * to a mesh that it finds. This class is an extension with one instance per actor system, which the
  * joiner and the responder to probes share.
  */
-final class FormationDecider implements Extension {
+public final class FormationDecider implements Extension {
 
   private static final NonBlockingLogger LOG = NonBlockingLogger.of(FormationDecider.class);
 
@@ -135,15 +148,15 @@ final class FormationDecider implements Extension {
             });
   }
 
-  static FormationDecider of(ActorSystem<?> system) {
+  public static FormationDecider of(ActorSystem<?> system) {
     return Id.INSTANCE.apply(system);
   }
 
-  SystemNameCheck systemNames() {
+  public SystemNameCheck systemNames() {
     return systemNames;
   }
 
-  JoinCheck joinCheck() {
+  public JoinCheck joinCheck() {
     return joinCheck;
   }
 
@@ -167,16 +180,16 @@ final class FormationDecider implements Extension {
     state = majorityState;
   }
 
-  MajorityState state() {
+  public MajorityState state() {
     return requireNonNull(state);
   }
 
-  Admission admission() {
+  public Admission admission() {
     return requireNonNull(admission);
   }
 
   /** Returns the addresses that keep this node from claiming the arbiter until they are lost. */
-  List<String> awaitedByArbiter(Map<String, ProbeResult> nodes) {
+  public List<String> awaitedByArbiter(Map<String, ProbeResult> nodes) {
     ArbiterRule withArbiter = state().arbiterRule;
     return state()
         .lease
@@ -191,7 +204,7 @@ final class FormationDecider implements Extension {
   }
 
   /** Returns whether the arbiter alone decides whether this node may continue the mesh. */
-  boolean reliesOnArbiter() {
+  public boolean reliesOnArbiter() {
     ArbiterRule withArbiter = state().arbiterRule;
     MembershipView view = state().view();
     return view.selfMember().isPresent()
@@ -200,14 +213,14 @@ final class FormationDecider implements Extension {
   }
 
   /** Returns whether this node waits for a majority, and has looked for one within the time. */
-  boolean awaitsMajority(Duration within) {
+  public boolean awaitsMajority(Duration within) {
     return state().lacksMajority() && nowMillis() - evaluatedAt < within.toMillis();
   }
 
   /**
    * Returns whether a round of probes has been processed, and waits for one that is in progress.
    */
-  synchronized boolean hasProbed() {
+  public synchronized boolean hasProbed() {
     return !rounds.lastResults().isEmpty();
   }
 
@@ -241,12 +254,12 @@ final class FormationDecider implements Extension {
    * Returns whether this node stopped without leaving its previous mesh gracefully, in which case
    * the other members may have removed it as unreachable.
    */
-  boolean isRejoining() {
+  public boolean isRejoining() {
     return knownMesh().members().containsKey(HostPort.of(self).toString());
   }
 
   /** Initializes the formation rule. Must be called before the first evaluation. */
-  void initialize(FormationSettings settings) {
+  public void initialize(FormationSettings settings) {
     boolean formsNew = settings.formsNew();
     Set<String> lost = settings.lostNodes();
     if (cluster.getStringList("roles").contains(Quorum.ARBITER_ROLE)) {
@@ -291,7 +304,7 @@ final class FormationDecider implements Extension {
    * Returns the most recent {@code Wait} verdict, which explains why this node has not joined or
    * formed a mesh yet.
    */
-  Verdict.Wait lastWait() {
+  public Verdict.Wait lastWait() {
     return lastWait;
   }
 
@@ -300,7 +313,7 @@ final class FormationDecider implements Extension {
    * several seconds if a node does not respond. The verdict is {@code Join} only after this node
    * has reached every member. Calls must not overlap.
    */
-  CompletionStage<Verdict> evaluate(FormationCandidates candidates) {
+  public CompletionStage<Verdict> evaluate(FormationCandidates candidates) {
     evaluatedAt = nowMillis();
     if (joinCheck.hasFoundMesh()) {
       return checkMembers();
@@ -318,7 +331,7 @@ final class FormationDecider implements Extension {
   }
 
   /** Probes the listed nodes, the members and the guests, without drawing a conclusion. */
-  CompletionStage<Map<String, ProbeResult>> probeForRecovery(
+  public CompletionStage<Map<String, ProbeResult>> probeForRecovery(
       Collection<String> listed, boolean requestsPledges) {
     FormationCandidates candidates =
         new FormationCandidates(List.copyOf(listed), List.of(), true, "", Duration.ZERO);
@@ -411,7 +424,7 @@ final class FormationDecider implements Extension {
    * Converts a {@code host:port} member address, as stored in {@link KnownMesh}, to a Pekko
    * address.
    */
-  Address address(String node) {
+  public Address address(String node) {
     return HostPort.parse("member address", node).addressLike(self);
   }
 
@@ -469,7 +482,7 @@ final class FormationDecider implements Extension {
   }
 
   /** Logs a reason to wait when it changes. */
-  void recordVerdict(Verdict verdict) {
+  public void recordVerdict(Verdict verdict) {
     if (verdict instanceof Verdict.Wait wait
         && !wait.equals(lastWait)
         && !joinCheck.hasFoundMesh()) {

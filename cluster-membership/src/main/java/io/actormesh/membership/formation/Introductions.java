@@ -2,6 +2,9 @@ package io.actormesh.membership.formation;
 
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.database.DatabaseReport;
+import io.actormesh.membership.formation.known.KnownMesh;
+import io.actormesh.membership.formation.rule.Presence;
+import io.actormesh.membership.formation.rule.ProbeResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -9,7 +12,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /** The messages of {@link CompatibilityExchange}. Their class names are part of the wire format. */
-final class Introductions {
+public final class Introductions {
 
   private Introductions() {}
 
@@ -24,7 +27,7 @@ final class Introductions {
    * @param padding filler that makes the request larger than a network packet, or null. The reply
    *     repeats it
    * @param from the sender
-   * @param guest whether the sender has the recipient as a {@linkplain Guests guest}
+   * @param guest whether the sender has the recipient as a guest
    * @param recovers whether the candidate is a member that wants to recover its running mesh, and
    *     needs a saved pledge
    * @param name the name of the sender
@@ -65,7 +68,7 @@ final class Introductions {
    * @param padding the padding of the request
    * @param linkClosed whether the node has failed to connect to the link port in the request
    */
-  record Introduced(
+  public record Introduced(
       Map<String, String> settings,
       boolean member,
       String name,
@@ -80,13 +83,13 @@ final class Introductions {
       boolean linkClosed)
       implements Message {
 
-    Introduced {
+    public Introduced {
       // A node that reports no presence does not follow the lease protocol, and must not be joined.
       Objects.requireNonNull(presence, "presence");
     }
 
     /** Converts this reply to a probe result. */
-    ProbeResult toProbeResult(boolean compatible) {
+    public ProbeResult toProbeResult(boolean compatible) {
       return new ProbeResult(
           member ? ProbeResult.NodeStatus.MEMBER : ProbeResult.NodeStatus.UNJOINED,
           name,

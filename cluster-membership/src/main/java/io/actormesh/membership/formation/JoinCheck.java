@@ -1,7 +1,10 @@
 package io.actormesh.membership.formation;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.membership.formation.rule.JoinDiagnosis;
+import io.actormesh.membership.formation.rule.Obstacle;
+import io.actormesh.membership.formation.rule.ProbeResult;
+import io.actormesh.membership.formation.rule.ProbeResult.NodeStatus;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
@@ -28,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * counting when the mesh marks it as unreachable or removes it. A host of singleton or keyed
  * services also waits until one member has connected to its link port. This class is thread-safe.
  */
-final class JoinCheck {
+public final class JoinCheck {
 
   /** The transport of the probes. */
   @FunctionalInterface
@@ -226,12 +229,12 @@ final class JoinCheck {
   }
 
   /** Returns the time since this node found the mesh or last reached another member. */
-  synchronized Duration sinceProgress() {
+  public synchronized Duration sinceProgress() {
     return Duration.ofMillis(timers.nowMillis() - progressMillis);
   }
 
   /** Returns the display names of the members that keep this node from joining. */
-  synchronized List<String> unreachedNames() {
+  public synchronized List<String> unreachedNames() {
     return displayNames(unreached());
   }
 

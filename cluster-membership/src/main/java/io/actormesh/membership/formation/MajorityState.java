@@ -6,6 +6,14 @@ import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.arbiter.ArbiterStatus;
+import io.actormesh.membership.formation.arbiter.ArbiterDiagnosis;
+import io.actormesh.membership.formation.arbiter.ArbiterRule;
+import io.actormesh.membership.formation.arbiter.Guests;
+import io.actormesh.membership.formation.arbiter.UnreachedVoters;
+import io.actormesh.membership.formation.roster.RosterKeeper;
+import io.actormesh.membership.formation.rule.FormationRule;
+import io.actormesh.membership.formation.rule.Presence;
+import io.actormesh.membership.formation.rule.ProbeResult;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.lease.Quorum;
@@ -28,22 +36,22 @@ public final class MajorityState {
 
   private static final long NOT_WAITING = Long.MAX_VALUE;
 
-  final MajorityLease lease;
-  final Guests guests;
-  final KnownMeshKeeper keeper;
-  final Supplier<Optional<String>> arbiterProblem;
-  final Optional<RosterKeeper> roster;
+  public final MajorityLease lease;
+  public final Guests guests;
+  public final KnownMeshKeeper keeper;
+  public final Supplier<Optional<String>> arbiterProblem;
+  public final Optional<RosterKeeper> roster;
   final DownedMembers downed = new DownedMembers();
-  final UnreachedVoters unreached;
+  public final UnreachedVoters unreached;
 
   /** The first node that has reported the removal of this node. */
-  final CompletableFuture<NodeId> removedBy = new CompletableFuture<>();
+  public final CompletableFuture<NodeId> removedBy = new CompletableFuture<>();
 
   /** The nodes that an operator has declared lost, until this node has a majority. */
-  final Set<String> lost = ConcurrentHashMap.newKeySet();
+  public final Set<String> lost = ConcurrentHashMap.newKeySet();
 
   /** The size of the largest member list in the last round of probes. */
-  volatile int largestList;
+  public volatile int largestList;
 
   private final Supplier<MembershipView> view;
   private final Supplier<RegistrySnapshot> registry;
@@ -116,7 +124,7 @@ public final class MajorityState {
   }
 
   /** Applies the arbiter's latest reply, unless this node is a member. */
-  void observeArbiter() {
+  public void observeArbiter() {
     ArbiterRule rule = arbiterRule;
     if (rule != null && view.get().selfMember().isEmpty()) {
       lease.arbiterStatus().ifPresent(status -> rule.onStatus(status, timers.nowMillis()));
@@ -203,7 +211,7 @@ public final class MajorityState {
   }
 
   /** Returns the processes that the roster last listed. */
-  List<Roster.Entry> listedByRoster() {
+  public List<Roster.Entry> listedByRoster() {
     return roster.map(RosterKeeper::entries).orElse(List.of());
   }
 
@@ -240,7 +248,7 @@ public final class MajorityState {
     roster.ifPresent(present -> present.onView(next));
   }
 
-  void onConfirmed() {
+  public void onConfirmed() {
     waitsToJoin = false;
     lost.clear();
   }
@@ -260,7 +268,7 @@ public final class MajorityState {
         });
   }
 
-  MembershipView view() {
+  public MembershipView view() {
     return view.get();
   }
 

@@ -1,6 +1,8 @@
 package io.actormesh.membership.formation;
 
-import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.membership.formation.rule.ProbeResult;
+import io.actormesh.membership.formation.rule.ProbeResult.NodeStatus;
+import io.actormesh.membership.formation.settings.CommonSettings;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Probes other nodes to determine whether they are members of a mesh, unjoined, absent or
  * unreachable.
  */
-final class NodeProbe {
+public final class NodeProbe {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
@@ -48,7 +50,7 @@ final class NodeProbe {
   private final Map<String, String> settings;
   private final CompatibilityExchange exchange;
 
-  NodeProbe(ActorSystem<?> system) {
+  public NodeProbe(ActorSystem<?> system) {
     this.settings = CommonSettings.of(system.settings().config());
     this.exchange = new CompatibilityExchange(system);
   }
@@ -100,7 +102,7 @@ final class NodeProbe {
   }
 
   /** Requests the state of a node. Fails if the node is unreachable or does not reply. */
-  CompletionStage<Introductions.Introduced> queryState(Address node) {
+  public CompletionStage<Introductions.Introduced> queryState(Address node) {
     return connect(node, CONNECT_TIMEOUT).thenCompose(connected -> exchange.ask(node, null));
   }
 

@@ -1,5 +1,6 @@
 package io.actormesh.membership.formation;
 
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.runtime.time.Threads;
 import java.io.IOException;
 import java.net.ConnectException;

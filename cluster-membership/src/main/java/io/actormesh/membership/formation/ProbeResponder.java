@@ -4,6 +4,8 @@ import io.actormesh.membership.NodeId;
 import io.actormesh.membership.database.DatabaseReport;
 import io.actormesh.membership.formation.Introductions.Introduced;
 import io.actormesh.membership.formation.Introductions.Who;
+import io.actormesh.membership.formation.settings.CommonSettings;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.membership.registry.PeerActors;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,13 @@ package io.actormesh.membership.formation;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.membership.formation.DatabaseCheck.Outcome;
-import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.membership.formation.arbiter.DatabaseCheck.Outcome;
+import io.actormesh.membership.formation.known.KnownMesh;
+import io.actormesh.membership.formation.rule.ForeignNodes;
+import io.actormesh.membership.formation.rule.FormationCandidates;
+import io.actormesh.membership.formation.rule.Presence;
+import io.actormesh.membership.formation.rule.ProbeResult;
+import io.actormesh.membership.formation.rule.ProbeResult.NodeStatus;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.membership.roster.Roster;
 import io.actormesh.runtime.time.Timers;

@@ -1,7 +1,8 @@
 /**
- * Cluster discovery and formation. A {@link io.actormesh.membership.formation.FormationMethod}
- * provides contact points, and {@link io.actormesh.membership.formation.Joiner} joins through them
- * or reports the failure as a {@link io.actormesh.membership.formation.JoinFailedException}.
+ * Cluster discovery and formation. A {@link
+ * io.actormesh.membership.formation.settings.FormationMethod} provides contact points, and {@link
+ * io.actormesh.membership.formation.join.Joiner} joins through them or reports the failure as a
+ * {@link io.actormesh.membership.formation.rule.JoinFailedException}.
  */
 @ApiStatus.Internal
 @NullMarked

@@ -11,7 +11,7 @@ import io.actormesh.membership.EntryConfirmation;
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
-import io.actormesh.membership.formation.FormationMethod;
+import io.actormesh.membership.formation.settings.FormationMethod;
 import io.actormesh.membership.registry.ReplicaReader;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.actormesh.membership.cluster;
 
-import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.settings.HostPort;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

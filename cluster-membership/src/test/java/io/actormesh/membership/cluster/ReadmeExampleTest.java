@@ -5,7 +5,7 @@ import static io.actormesh.membership.cluster.TestNode.offering;
 import static io.actormesh.membership.cluster.TestNode.selectable;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.membership.formation.FormationMethod;
+import io.actormesh.membership.formation.settings.FormationMethod;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -14,7 +14,7 @@ import io.actormesh.membership.NodeState;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceEntry;
 import io.actormesh.membership.Subscription;
-import io.actormesh.membership.formation.FormationMethod;
+import io.actormesh.membership.formation.settings.FormationMethod;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,8 +4,8 @@ import static io.actormesh.membership.cluster.TestNode.offering;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.actormesh.membership.formation.FormationMethod;
-import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.settings.FormationMethod;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.NodeIdentities;

@@ -2,7 +2,10 @@ package io.actormesh.membership.formation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.membership.formation.known.KnownMesh;
+import io.actormesh.membership.formation.rule.JoinDiagnosis;
+import io.actormesh.membership.formation.rule.ProbeResult;
+import io.actormesh.membership.formation.rule.ProbeResult.NodeStatus;
 import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.membership.NodeDescriptor;
 import io.actormesh.membership.NodeId;
-import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.membership.formation.known.KnownMesh;
+import io.actormesh.membership.formation.rule.ProbeResult;
+import io.actormesh.membership.formation.rule.ProbeResult.NodeStatus;
 import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.HashSet;

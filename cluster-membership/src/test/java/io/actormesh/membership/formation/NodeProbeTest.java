@@ -2,7 +2,7 @@ package io.actormesh.membership.formation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.membership.formation.ProbeResult.NodeStatus;
+import io.actormesh.membership.formation.rule.ProbeResult.NodeStatus;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;

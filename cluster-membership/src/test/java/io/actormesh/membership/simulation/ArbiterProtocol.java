@@ -2,7 +2,7 @@ package io.actormesh.membership.simulation;
 
 import static io.actormesh.membership.arbiter.ArbiterRow.UNLIMITED;
 
-import io.actormesh.membership.formation.OutsiderMode;
+import io.actormesh.membership.formation.settings.OutsiderMode;
 import io.actormesh.membership.lease.Quorum;
 import java.util.Set;
 import java.util.TreeSet;

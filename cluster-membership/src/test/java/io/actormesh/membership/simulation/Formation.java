@@ -1,8 +1,8 @@
 package io.actormesh.membership.simulation;
 
 import io.actormesh.membership.NodeId;
-import io.actormesh.membership.formation.SimulatedFormation;
-import io.actormesh.membership.formation.SimulatedFormation.Contact;
+import io.actormesh.membership.formation.rule.SimulatedFormation;
+import io.actormesh.membership.formation.rule.SimulatedFormation.Contact;
 import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.simulation.GossipState.Status;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.actormesh.membership.simulation;
 
-import io.actormesh.membership.formation.SimulatedFormation;
+import io.actormesh.membership.formation.rule.SimulatedFormation;
 import org.jspecify.annotations.Nullable;
 
 /** An address of the mesh, with the settings and faults that outlast a process. */

@@ -4,7 +4,7 @@ import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.arbiter.ArbiterReply;
 import io.actormesh.membership.arbiter.ArbiterRequest;
-import io.actormesh.membership.formation.SimulatedFormation;
+import io.actormesh.membership.formation.rule.SimulatedFormation;
 import io.actormesh.membership.simulation.GossipState.Status;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;

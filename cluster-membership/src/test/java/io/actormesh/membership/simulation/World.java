@@ -1,7 +1,7 @@
 package io.actormesh.membership.simulation;
 
 import io.actormesh.membership.NodeId;
-import io.actormesh.membership.formation.SimulatedFormation;
+import io.actormesh.membership.formation.rule.SimulatedFormation;
 import io.actormesh.membership.simulation.GossipState.Status;
 import io.actormesh.test.VirtualTime;
 import java.util.ArrayList;

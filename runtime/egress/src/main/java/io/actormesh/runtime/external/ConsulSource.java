@@ -3,7 +3,7 @@ package io.actormesh.runtime.external;
 import io.actormesh.membership.consul.ConsulEntry;
 import io.actormesh.membership.consul.ConsulInstance;
 import io.actormesh.membership.consul.ConsulWatch;
-import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.runtime.config.ExternalSettings;
 import java.util.HashMap;
 import java.util.List;

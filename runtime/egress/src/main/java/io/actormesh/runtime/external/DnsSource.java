@@ -1,6 +1,6 @@
 package io.actormesh.runtime.external;
 
-import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.ExternalSettings;
 import java.math.BigInteger;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.external;
 
-import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.router.cluster.ExternalRoute;
 import io.actormesh.runtime.config.ExternalSettings;
 import io.actormesh.runtime.external.http.UpstreamTls;

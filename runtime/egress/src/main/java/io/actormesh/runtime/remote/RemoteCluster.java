@@ -1,6 +1,6 @@
 package io.actormesh.runtime.remote;
 
-import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.EndpointState;
 import io.actormesh.router.NodeHealth;

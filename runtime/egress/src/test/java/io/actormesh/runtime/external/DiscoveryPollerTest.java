@@ -3,7 +3,7 @@ package io.actormesh.runtime.external;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.runtime.config.ExternalSettings;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.LoadedSettings;

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.membership.cluster.ClusterHttpRoutes;
-import io.actormesh.membership.formation.ContactRoute;
-import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.join.ContactRoute;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.runtime.admin.AdminAccess;
 import io.actormesh.runtime.admin.AdminServer;
 import io.actormesh.runtime.admin.DrainOrders;

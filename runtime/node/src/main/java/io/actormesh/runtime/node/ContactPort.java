@@ -1,8 +1,8 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.membership.cluster.ClusterTlsEngines;
-import io.actormesh.membership.formation.ContactRoute;
-import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.join.ContactRoute;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.runtime.stream.HttpThreads;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;

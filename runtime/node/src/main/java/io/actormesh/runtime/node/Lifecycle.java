@@ -1,7 +1,7 @@
 package io.actormesh.runtime.node;
 
 import io.actormesh.membership.database.DatabaseClient;
-import io.actormesh.membership.formation.JoinFailedException;
+import io.actormesh.membership.formation.rule.JoinFailedException;
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.node.NodeState.Phase;
 import io.actormesh.runtime.state.StateStore;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.membership.formation.KnownMeshFile;
+import io.actormesh.membership.formation.known.KnownMeshFile;
 import io.actormesh.runtime.config.NodeSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.actormesh.membership.NodeId;
 import io.actormesh.membership.Registry;
 import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.cluster.Membership;
-import io.actormesh.membership.formation.FormationSettings;
+import io.actormesh.membership.formation.settings.FormationSettings;
 import io.actormesh.router.cluster.CallerEvidence;
 import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.runtime.access.StoredDataAccess;

@@ -2,8 +2,8 @@ package io.actormesh.runtime.node;
 
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeDescriptor;
-import io.actormesh.membership.formation.FormationSettings;
-import io.actormesh.membership.formation.JoinFailedException;
+import io.actormesh.membership.formation.rule.JoinFailedException;
+import io.actormesh.membership.formation.settings.FormationSettings;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.config.NodeSettings.Profile;
 import io.actormesh.runtime.durable.store.StoreVerifier;

@@ -4,7 +4,7 @@ import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.ServiceInstance;
 import io.actormesh.membership.consul.CheckState;
 import io.actormesh.membership.consul.ConsulEntry;
-import io.actormesh.membership.formation.DiscoverySettings;
+import io.actormesh.membership.formation.settings.DiscoverySettings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.ingress.ExposedService;

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.config;
 
-import io.actormesh.membership.formation.DiscoverySettings;
-import io.actormesh.membership.formation.HostPort;
-import io.actormesh.membership.formation.OutsiderMode;
+import io.actormesh.membership.formation.settings.DiscoverySettings;
+import io.actormesh.membership.formation.settings.HostPort;
+import io.actormesh.membership.formation.settings.OutsiderMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

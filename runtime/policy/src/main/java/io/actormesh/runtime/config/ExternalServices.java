@@ -1,6 +1,6 @@
 package io.actormesh.runtime.config;
 
-import io.actormesh.membership.formation.DiscoveredNodes;
+import io.actormesh.membership.formation.settings.DiscoveredNodes;
 import io.actormesh.runtime.memory.DefaultLimits;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.config;
 
-import io.actormesh.membership.formation.DiscoveredNodes;
-import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.settings.DiscoveredNodes;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.membership.tls.ClientFiles;
 import java.time.Duration;
 import java.util.List;

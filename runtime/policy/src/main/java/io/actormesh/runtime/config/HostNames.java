@@ -1,7 +1,7 @@
 package io.actormesh.runtime.config;
 
 import io.actormesh.membership.MembershipException;
-import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.settings.HostPort;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -3,7 +3,7 @@ package io.actormesh.runtime.config;
 import io.actormesh.membership.cluster.ClusterProfile;
 import io.actormesh.membership.cluster.SplitBrain;
 import io.actormesh.membership.cluster.WithoutMajority;
-import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.membership.registry.RegistrySettings;
 import java.time.Duration;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.actormesh.runtime.config;
 
 import com.typesafe.config.Config;
 import io.actormesh.membership.cluster.ClusterProfile;
-import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.runtime.config.NodeSettings.PolicyStorage.Mode;
 import io.actormesh.runtime.memory.DefaultLimits;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.actormesh.runtime.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
-import io.actormesh.membership.formation.HostPort;
+import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.membership.tls.ClientFiles;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.config;
 
 import io.actormesh.membership.cluster.SplitBrain;
-import io.actormesh.membership.formation.HostPort;
-import io.actormesh.membership.formation.OutsiderMode;
+import io.actormesh.membership.formation.settings.HostPort;
+import io.actormesh.membership.formation.settings.OutsiderMode;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.cluster.ClusterConfig;
-import io.actormesh.membership.formation.FormationSettings;
+import io.actormesh.membership.formation.settings.FormationSettings;
 import io.actormesh.membership.lease.LeaseTerms;
 import java.io.IOException;
 import java.nio.file.Files;

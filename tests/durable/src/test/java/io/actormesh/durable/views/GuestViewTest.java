@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.fixtures.Item;
-import io.actormesh.membership.formation.KnownMesh;
-import io.actormesh.membership.formation.KnownMeshFile;
-import io.actormesh.membership.formation.RememberedCluster;
+import io.actormesh.membership.formation.known.KnownMesh;
+import io.actormesh.membership.formation.known.KnownMeshFile;
+import io.actormesh.membership.formation.known.RememberedCluster;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.test.Stages;
 import io.actormesh.test.UnusedPorts;
