@@ -26,10 +26,11 @@ import org.jspecify.annotations.Nullable;
  * Keeps a node from joining until it has reached every member that the mesh considers reachable. A
  * joiner with a broken connection would otherwise be removed again, and disturb the mesh meanwhile.
  *
- * <p>Each member must answer one padded probe, which also fails if only large packets are lost.
- * While the node waits, it refreshes the member list from one member per second, so a member stops
- * counting when the mesh marks it as unreachable or removes it. A host of singleton or keyed
- * services also waits until one member has connected to its link port. This class is thread-safe.
+ * <p>Each member must answer one padded probe, which also fails if only large packets are lost. A
+ * reply may take up to 60 s. While the node waits, it refreshes the member list from one member per
+ * second, so a member stops counting when the mesh marks it as unreachable or removes it. A host of
+ * singleton or keyed services also waits until one member has connected to its link port. This
+ * class is thread-safe.
  */
 public final class JoinCheck {
 

@@ -100,7 +100,8 @@ final class DrainSequence {
   /**
    * Waits for in-flight HTTP requests and calls to complete, and hands off keyed and singleton
    * services. All steps share a single deadline, so that the configured drain timeout bounds their
-   * total duration.
+   * total duration. They can overrun it by 3.75 s, because partitions, singletons and instances
+   * still get 1 s each, and stuck handlers 0.75 s.
    */
   private CompletionStage<?> completeInFlight() {
     long deadlineNanos = timers.nowNanos() + timeout.toNanos();

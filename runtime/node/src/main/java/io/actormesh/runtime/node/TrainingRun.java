@@ -12,6 +12,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A run that replaces the start of a node, so that the JVM can write a class archive or a cache.
+ *
+ * <p>The run starts a {@link TrainingNode}, with an in-memory database if {@code actormesh-state}
+ * and H2 are present. It sends about 13,000 requests to a built-in service, a proxy route and the
+ * admin port, which has a temporary certificate. It then encodes and decodes samples of the
+ * application's types, and loads the classes of PostgreSQL's driver. It runs none of the
+ * application's factories, handlers, consumers, health checks or routes, and does not validate the
+ * configuration.
  */
 final class TrainingRun {
 

@@ -42,6 +42,10 @@ import org.slf4j.LoggerFactory;
  * client, link and host to an actor. The number of requests is fixed and small, because real
  * traffic compiles the code as well as synthetic requests do, and nodes that start together share
  * their CPUs.
+ *
+ * <p>On a node with keyed services, some requests go to entities. Once the database is prepared, a
+ * third of them start durable entities, which only read. With an AOT cache, the default number of
+ * requests takes about a second.
  */
 public final class WarmUp {
 

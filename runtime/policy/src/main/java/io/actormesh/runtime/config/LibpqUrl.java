@@ -16,6 +16,25 @@ import java.util.Set;
 /**
  * Translates a connection URI of libpq to a JDBC URL with the same meaning. A parameter without a
  * translation stays in the URL, where the state module compares it with those of the driver.
+ *
+ * <p>These forms differ from {@code psql}:
+ *
+ * <ul>
+ *   <li>A parameter of the driver, such as {@code currentSchema}, is applied.
+ *   <li>An unknown parameter that does not concern security causes only a warning. So do {@code
+ *       load_balance_hosts}, {@code keepalives_idle} and the other TCP parameters.
+ *   <li>{@code sslrootcert} with {@code sslmode=prefer} or {@code allow}, or without a mode, uses
+ *       {@code verify-ca} instead of falling back to cleartext.
+ *   <li>{@code ssl=true} with a root certificate uses {@code verify-full}.
+ *   <li>{@code sslrootcert=system} uses the CAs of the JVM instead of those of OpenSSL.
+ *   <li>An encrypted {@code sslkey} must be PKCS #8 in DER, or PKCS #12. It cannot be combined with
+ *       {@code sslcrl}, a protocol version or {@code sslrootcert=system}.
+ *   <li>A missing file in {@code sslrootcert} or {@code sslcrl} is an error.
+ *   <li>A Unix-domain socket, {@code passfile}, {@code hostaddr} with {@code verify-full}, {@code
+ *       sslsni=0}, a {@code sslcertmode} other than {@code allow}, OAuth, and a {@code
+ *       target_session_attrs} that selects a standby are errors.
+ *   <li>{@code PGSSLMODE} and the other {@code PG*} variables are not read.
+ * </ul>
  */
 final class LibpqUrl {
 

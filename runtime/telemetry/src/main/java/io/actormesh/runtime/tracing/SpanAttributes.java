@@ -5,6 +5,12 @@ import io.opentelemetry.api.common.AttributeKey;
 /**
  * The attribute keys of spans. Keys without the {@code mesh.} prefix follow the OpenTelemetry
  * semantic conventions.
+ *
+ * <p>The request span has the HTTP attributes. Call, attempt and serve spans have {@code
+ * rpc.system} with the value {@code actormesh}, {@code rpc.service} and {@code rpc.method}. The
+ * request and attempt spans of a gRPC call have the system {@code grpc}, its own names and its
+ * status code. An attempt at an external service has the server's address and port and, for HTTP,
+ * the URL.
  */
 public final class SpanAttributes {
 
@@ -39,7 +45,10 @@ public final class SpanAttributes {
   /** The node that created the span. */
   public static final AttributeKey<String> NODE = AttributeKey.stringKey("mesh.node");
 
-  /** The caller: a service, a node, or {@code ingress@node}. */
+  /**
+   * The caller: a service, a node, or {@code ingress@node}. On a request span, it is the client's
+   * authenticated identity.
+   */
   public static final AttributeKey<String> CALLER = AttributeKey.stringKey("mesh.caller");
 
   /**
