@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValue;
 import io.actormesh.testkit.MeshCluster;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -30,8 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SettingSpellingsTest {
 
   private static final Path PAGE = Path.of("../../docs/reference/configuration.md");
-  private static final Pattern SETTING =
-      Pattern.compile("\\*\\*`(actormesh\\.[a-z.-]+)`\\*\\* = .*\\R +Allowed values: (.*)");
+  private static final Pattern ALLOWED = Pattern.compile("Allowed values: (.*)");
+  private static final Pattern FLAG = Pattern.compile("^(on|off|true|false)$|^on, off;");
   private static final Pattern DURATION = Pattern.compile(" to \\d+ (ms|s|min|h|d|days)\\b");
   private static final Pattern SIZE = Pattern.compile(" to \\d+ [KMGT]iB");
   private static final Config DEFAULTS = ConfigFactory.defaultReference();
@@ -105,13 +107,12 @@ class SettingSpellingsTest {
     "hours, B, on, off",
     "d, B, on, off"
   })
-  void nodeStartsAndNormalizesValues(String timeUnit, String sizeUnit, String on, String off)
-      throws IOException {
+  void nodeStartsAndNormalizesValues(String timeUnit, String sizeUnit, String on, String off) {
     Map<String, Duration> durations = new TreeMap<>();
     keys(DURATION).forEach(key -> durations.put(key, defaultDuration(key)));
     List<String> sizes =
         keys(SIZE).stream().filter(key -> !DEFAULTS.getString(key).equals("auto")).toList();
-    List<String> flags = keys(Pattern.compile("^(on, off|true, false)(?!, auto|, or empty)"));
+    List<String> flags = keys(FLAG);
     Map<String, String> settings = new TreeMap<>();
     durations.forEach((key, value) -> settings.put(key, format(value.toNanos(), timeUnit, NANOS)));
     sizes.forEach(key -> settings.put(key, format(DEFAULTS.getBytes(key), sizeUnit, BYTES)));
@@ -155,16 +156,19 @@ class SettingSpellingsTest {
     return key.startsWith("actormesh.services.");
   }
 
-  private static List<String> keys(Pattern allowed) throws IOException {
-    return SETTING
-        .matcher(Files.readString(PAGE))
-        .results()
-        .filter(
-            setting ->
-                allowed.matcher(setting.group(2)).find() && DEFAULTS.hasPath(setting.group(1)))
-        .map(setting -> setting.group(1))
+  private static List<String> keys(Pattern allowed) {
+    return DEFAULTS.withOnlyPath("actormesh").entrySet().stream()
+        .filter(setting -> !setting.getKey().contains(".dispatcher"))
+        .filter(setting -> allowed.matcher(allowedValues(setting.getValue())).find())
+        .map(Map.Entry::getKey)
         .filter(key -> !DEFAULTS.getString(key).isEmpty() || WITHOUT_DEFAULT.containsKey(key))
         .toList();
+  }
+
+  /** Returns the allowed values from the setting's comment or, if it names none, the default. */
+  private static String allowedValues(ConfigValue value) {
+    Matcher allowed = ALLOWED.matcher(String.join("\n", value.origin().comments()));
+    return allowed.find() ? allowed.group(1) : String.valueOf(value.unwrapped());
   }
 
   private static Duration defaultDuration(String key) {

@@ -4,44 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigValue;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks that the configuration reference page, the reference.conf files of all modules and the
- * settings readers are consistent.
- */
-class ConfigurationPageTest {
+/** Checks that the reference.conf files of all modules and the settings readers are consistent. */
+class ReferenceConfTest {
 
-  private static final Path PAGE = Path.of("../../docs/reference/configuration.md");
-  private static final String MARKER =
-      "<!-- Generated from reference.conf by ConfigurationPageTest. -->\n";
-
-  @Test
-  void pageIsCurrent() throws IOException {
-    String page = Files.readString(PAGE);
-    assertThat(page).containsOnlyOnce(MARKER);
-    String expected =
-        page.substring(0, page.indexOf(MARKER))
-            + MARKER
-            + ConfigurationPage.generate(ConfigFactory.parseResources("reference.conf"));
-    if (Boolean.getBoolean("configuration.write")) {
-      Files.writeString(PAGE, expected);
-    }
-
-    assertThat(Files.readString(PAGE).equals(expected))
-        .as(
-            "%s is current. To update it, run this test with"
-                + " -Dtest.jvm.extra=-Dconfiguration.write=true",
-            PAGE)
-        .isTrue();
-  }
+  private static final Pattern VARIABLE = Pattern.compile("Environment variable: (\\w+)");
 
   @Test
   void everyReferenceKeyIsReadAndHasValidDefault() {
@@ -63,6 +39,27 @@ class ConfigurationPageTest {
     assertThat(Environment.KEYS.values())
         .doesNotHaveDuplicates()
         .allMatch(ConfigFactory.parseResources("reference.conf")::hasPath);
+  }
+
+  @Test
+  void commentsNameExactlyTheEnvironmentVariables() {
+    Map<String, String> named = new HashMap<>();
+    collectVariables(
+        "actormesh", ConfigFactory.parseResources("reference.conf").getValue("actormesh"), named);
+
+    assertThat(named)
+        .allSatisfy((key, variable) -> assertThat(Environment.KEYS).containsEntry(variable, key))
+        .hasSameSizeAs(Environment.KEYS);
+  }
+
+  private static void collectVariables(String key, ConfigValue value, Map<String, String> named) {
+    VARIABLE
+        .matcher(String.join("", value.origin().comments()))
+        .results()
+        .forEach(found -> named.put(key, found.group(1)));
+    if (value instanceof ConfigObject object) {
+      object.forEach((name, child) -> collectVariables(key + "." + name, child, named));
+    }
   }
 
   private static Config withUserOrigin(Config reference) {

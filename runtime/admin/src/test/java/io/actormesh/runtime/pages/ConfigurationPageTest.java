@@ -1,35 +1,42 @@
-package io.actormesh.runtime.config;
+package io.actormesh.runtime.pages;
 
+import static io.actormesh.runtime.pages.ManualLinks.withLinks;
 import static java.util.Comparator.comparingInt;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
+import io.actormesh.test.GeneratedPage;
+import io.actormesh.test.report.MarkdownTable;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /**
- * The generator of the settings in {@code docs/reference/configuration.md}.
+ * Generates the tables of {@code docs/reference/configuration.md} from the {@code reference.conf}
+ * files.
  *
- * <p>The comment of a setting in {@code reference.conf} has a description in Markdown, a line that
- * starts with "Allowed values:" and, if a variable overrides the setting, a line that starts with
- * "Environment variable:". The comment of an object precedes the first of its settings. A path that
- * starts with {@code docs/} becomes a link.
+ * <p>The comment of a setting has a description in Markdown, whose first paragraph goes into the
+ * table and whose other paragraphs follow the table. A line that starts with "Allowed values:" is
+ * required unless the default is a boolean or empty. The last line may name an environment
+ * variable. The comment of an object precedes the table of its first setting.
  */
-final class ConfigurationPage {
+class ConfigurationPageTest {
 
-  private static final String ROOT = "actormesh.";
+  private static final String PAGE = "reference/configuration.md";
   private static final String POLICY = "services.default.";
 
   /** The objects whose keys are defined by Pekko. Each is shown as one block of HOCON. */
@@ -75,22 +82,23 @@ final class ConfigurationPage {
           new Section(3, "Faults, mirroring and priorities", POLICY + "(faults|mirror|priorities)"),
           new Section(2, "Dispatchers", "dispatchers|cluster.dispatcher"));
 
+  /** The settings that the page lists only with their defaults. */
+  private static final Pattern RARELY_NEEDED =
+      Pattern.compile(
+          """
+          (?x) cluster.(protocol-version | registry.(confirm-timeout|resend-interval|stranger-patience))
+          | policies.tell-after | link.(connect-timeout|write-buffer.*|stream.window-elements)
+          | tracing.(queue|batch|interval) | .*access-log.queue | .*jwt.cooldown | .*reload(-interval)?
+          | .*balance.(choices|slow-start.(aggression|min-share)|locality.min-endpoints)
+          | .*ejection.(success-share|slowness|slow-from)
+          """);
+
   private static final Pattern COMMENT =
       Pattern.compile(
-          "(?s)(?<description>.+)\n(?<allowed>Allowed values: .+?)"
+          "(?s)(?<summary>.+?)(?:\n\n(?!Allowed)(?<details>.+?))?"
+              + "(?:\n+Allowed values: (?<allowed>.+?)\\.)?"
               + "(?:\nEnvironment variable: (?<variable>\\w+)\\.)?");
-  private static final Pattern MANUAL_PATH =
-      Pattern.compile("docs/((?:[\\w-]+/)*([\\w-]+)\\.md(?:#([\\w-]+))?)");
-  private static final Pattern WRAPPED_LINE = Pattern.compile("(?m)(.{1,138})(?: |$)\n?");
-
-  /** The words of link texts that are not lowercase. */
-  private static final Map<String, String> SPELLINGS =
-      Map.ofEntries(
-          Map.entry("api", "API"),
-          Map.entry("applications", "application's"),
-          Map.entry("consul", "Consul"),
-          Map.entry("http", "HTTP"),
-          Map.entry("http2", "HTTP/2"));
+  private static final Pattern WRAPPED_LINE = Pattern.compile("(?m)(.{1,140})(?: |$)\n?");
 
   /** A heading, with a regular expression for the start of its keys. */
   private record Section(int level, String title, String prefix) {
@@ -101,30 +109,71 @@ final class ConfigurationPage {
     }
   }
 
-  private final Config settings;
+  private final Config settings =
+      ConfigFactory.parseResources("reference.conf").getConfig("actormesh");
   private final Set<String> introducedObjects = new HashSet<>();
-  private final StringBuilder page = new StringBuilder();
 
-  private ConfigurationPage(Config settings) {
-    this.settings = settings;
-  }
-
-  /** Returns the Markdown for all settings under {@code actormesh}. */
-  static String generate(Config reference) {
-    return new ConfigurationPage(reference.getConfig("actormesh")).render();
-  }
-
-  private String render() {
+  @Test
+  void sectionsAreCurrent() throws IOException {
     Map<Section, List<String>> keys =
-        keys("", settings.root()).collect(groupingBy(ConfigurationPage::sectionOf));
-    for (Section section : SECTIONS) {
-      append("#".repeat(section.level()) + " " + section.title());
-      for (String key : keys.getOrDefault(section, List.of())) {
-        introduceParents(key);
-        appendSetting(key);
+        keys("", settings.root())
+            .filter(RARELY_NEEDED.asMatchPredicate().negate())
+            .collect(groupingBy(ConfigurationPageTest::sectionOf));
+    String text =
+        SECTIONS.stream()
+            .map(section -> render(section, keys.getOrDefault(section, List.of())))
+            .collect(joining());
+    GeneratedPage.check(PAGE, "reference.conf", text);
+  }
+
+  @Test
+  void rarelyNeededSettingsAreCurrent() throws IOException {
+    MarkdownTable table = new MarkdownTable("Setting", "Default");
+    keys("", settings.root())
+        .filter(RARELY_NEEDED.asMatchPredicate())
+        .sorted()
+        .forEach(key -> table.row("`" + key + "`", "`" + format(settings.getValue(key)) + "`"));
+    GeneratedPage.check(PAGE, "the rest of reference.conf", table.toString());
+  }
+
+  private String render(Section section, List<String> keys) {
+    StringBuilder before =
+        new StringBuilder("#".repeat(section.level()) + " " + section.title() + "\n\n");
+    MarkdownTable table = new MarkdownTable("Setting", "Default", "Allowed values", "Description");
+    StringBuilder after = new StringBuilder("\n");
+    for (String key : keys) {
+      introduceParents(key, before);
+      Matcher comment = COMMENT.matcher(withLinks(comment(key)));
+      assertThat(comment.matches()).as("%s has a description", key).isTrue();
+      ConfigValue value = settings.getValue(key);
+      String allowed = Objects.toString(comment.group("allowed"), "");
+      if (allowed.isEmpty()) {
+        assertThat(format(value))
+            .as("%s lacks \"Allowed values:\"", key)
+            .matches("on|off|true|false|\"\"");
       }
+      String description = comment.group("summary");
+      String details = comment.group("details");
+      boolean block = PEKKO_OBJECTS.contains(key);
+      if (block) {
+        ConfigRenderOptions hocon =
+            ConfigRenderOptions.defaults().setOriginComments(false).setJson(false);
+        details = "```hocon\n" + value.render(hocon) + "```";
+      }
+      if (details != null) {
+        description += " Details follow the table.";
+        after.append(paragraph("**`" + key + "`**\n\n" + details));
+      }
+      if (comment.group("variable") != null) {
+        description += " Variable: `" + comment.group("variable") + "`.";
+      }
+      table.row(
+          "`" + key + "`",
+          block ? "" : "`" + format(value) + "`",
+          allowed.replace('\n', ' '),
+          description.replace('\n', ' '));
     }
-    return page.toString();
+    return keys.isEmpty() ? before.toString() : before.append(table).append(after).toString();
   }
 
   /** Returns the keys of the object's settings in file order. */
@@ -146,54 +195,16 @@ final class ConfigurationPage {
     return SECTIONS.stream()
         .filter(section -> section.matchLength(key) > 0)
         .max(comparingInt(section -> section.matchLength(key)))
-        .orElseThrow(() -> new AssertionError("Add a section for " + ROOT + key));
+        .orElseThrow(() -> new AssertionError("Add a section for " + key));
   }
 
-  private void introduceParents(String key) {
+  private void introduceParents(String key, StringBuilder text) {
     for (int dot = key.indexOf('.'); dot > 0; dot = key.indexOf('.', dot + 1)) {
       String parent = key.substring(0, dot);
       if (introducedObjects.add(parent) && !comment(parent).isEmpty()) {
-        append(wrap("`" + ROOT + parent + ".*`:\n" + withLinks(comment(parent)), ""));
+        text.append(paragraph("`" + parent + ".*`: " + withLinks(comment(parent))));
       }
     }
-  }
-
-  private void appendSetting(String key) {
-    Matcher comment = COMMENT.matcher(comment(key));
-    if (!comment.matches()) {
-      throw new AssertionError(
-          "The comment of " + ROOT + key + " needs a description and an \"Allowed values:\" line");
-    }
-    Optional<String> variable = variableOf(key);
-    if (!variable.equals(Optional.ofNullable(comment.group("variable")))) {
-      throw new AssertionError(
-          "The comment of " + ROOT + key + " must name " + variable.orElse("no variable"));
-    }
-    ConfigValue value = settings.getValue(key);
-    boolean block = PEKKO_OBJECTS.contains(key);
-    String summary =
-        "**`%s%s`**%s\\\n%s%s"
-            .formatted(
-                ROOT,
-                key,
-                block ? "" : " = `" + format(value) + "`",
-                comment.group("allowed").replace('\n', ' '),
-                variable.map(name -> " Environment variable: `" + name + "`.").orElse(""));
-    append("- " + wrap(summary, "  ").strip());
-
-    append(wrap(withLinks(comment.group("description").strip()), "  "));
-    if (block) {
-      String hocon =
-          value.render(ConfigRenderOptions.defaults().setOriginComments(false).setJson(false));
-      append(wrap("```hocon\n" + hocon + "```", "  "));
-    }
-  }
-
-  private static Optional<String> variableOf(String key) {
-    return Environment.KEYS.entrySet().stream()
-        .filter(entry -> entry.getValue().equals(ROOT + key))
-        .map(Map.Entry::getKey)
-        .findFirst();
   }
 
   private String comment(String key) {
@@ -205,34 +216,17 @@ final class ConfigurationPage {
   /** Returns the value as HOCON, with quotes only where they are needed. */
   private static String format(ConfigValue value) {
     if (value instanceof ConfigList list) {
-      return list.stream().map(ConfigurationPage::format).collect(joining(", ", "[", "]"));
+      return list.stream().map(ConfigurationPageTest::format).collect(joining(", ", "[", "]"));
     }
     return value.unwrapped() instanceof String text && text.matches("[\\w -]+")
         ? text
         : value.render(ConfigRenderOptions.concise());
   }
 
-  private static String withLinks(String text) {
-    return MANUAL_PATH.matcher(text).replaceAll(ConfigurationPage::link);
-  }
-
-  /** Returns a link whose text is the path's anchor or, without one, its file name. */
-  private static String link(MatchResult path) {
-    String name = path.group(3) == null ? path.group(2) : path.group(3);
-    String target = ("../" + path.group(1)).replace("../reference/", "");
-    String text =
-        Stream.of(name.split("-"))
-            .map(word -> SPELLINGS.getOrDefault(word, word))
-            .collect(joining(" "));
-    return "[" + text + "](" + target + ")";
-  }
-
-  /** Indents the lines that are not empty, and breaks those that are too long for the manual. */
-  private static String wrap(String text, String indent) {
-    return WRAPPED_LINE.matcher(text).replaceAll(indent + "$1\n").stripTrailing();
-  }
-
-  private void append(String paragraph) {
-    page.append('\n').append(paragraph).append('\n');
+  /** Joins the lines of prose, and breaks them at the manual's line length. */
+  private static String paragraph(String text) {
+    String joined =
+        text.contains("```") ? text : text.replaceAll("(?<=\\S)\n(?: {2})?(?=[^-\\s])", " ");
+    return WRAPPED_LINE.matcher(joined).replaceAll("$1\n") + "\n";
   }
 }
