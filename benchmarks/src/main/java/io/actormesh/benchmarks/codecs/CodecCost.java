@@ -1,7 +1,7 @@
 package io.actormesh.benchmarks.codecs;
 
-import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.OperationCodec;
+import io.actormesh.runtime.codec.wire.Codecs;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.util.concurrent.TimeUnit;

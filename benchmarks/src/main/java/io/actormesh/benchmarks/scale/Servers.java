@@ -4,7 +4,7 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.benchmarks.calls.Echo;
 import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.codec.Codecs;
+import io.actormesh.runtime.codec.wire.Codecs;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;

@@ -22,7 +22,7 @@ import io.actormesh.runtime.client.ClientStreams;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.client.layer.CallLayers;
-import io.actormesh.runtime.codec.Codecs;
+import io.actormesh.runtime.codec.wire.Codecs;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.instance.ReplyRef;
 import io.actormesh.runtime.link.Link;

@@ -1,8 +1,8 @@
 package io.actormesh.client;
 
 import io.actormesh.runtime.codec.CodecException;
-import io.actormesh.runtime.codec.JsonMessages;
-import io.actormesh.runtime.codec.JsonProblem;
+import io.actormesh.runtime.codec.json.JsonMessages;
+import io.actormesh.runtime.codec.json.JsonProblem;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;

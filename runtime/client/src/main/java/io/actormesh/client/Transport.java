@@ -1,6 +1,6 @@
 package io.actormesh.client;
 
-import io.actormesh.runtime.codec.JsonMessages;
+import io.actormesh.runtime.codec.json.JsonMessages;
 import io.actormesh.runtime.time.Threads;
 import io.actormesh.runtime.time.Timers;
 import java.net.URI;

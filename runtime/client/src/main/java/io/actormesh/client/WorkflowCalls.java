@@ -3,7 +3,7 @@ package io.actormesh.client;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.codec.CodecException;
-import io.actormesh.runtime.codec.JsonMessages;
+import io.actormesh.runtime.codec.json.JsonMessages;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;

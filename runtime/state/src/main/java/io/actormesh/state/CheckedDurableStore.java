@@ -1,6 +1,6 @@
 package io.actormesh.state;
 
-import io.actormesh.runtime.codec.Drift;
+import io.actormesh.runtime.codec.value.Drift;
 import io.actormesh.runtime.state.StateSerializer.Serialized;
 import io.actormesh.state.JournalRow.Value;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.Config;
-import io.actormesh.runtime.codec.Drift;
+import io.actormesh.runtime.codec.value.Drift;
 import io.actormesh.runtime.state.EntityFunctions;
 import io.actormesh.runtime.state.StoredSnapshots.Candidate;
 import io.actormesh.state.JournalRow.Value;

@@ -1,7 +1,7 @@
 package io.actormesh.state;
 
 import com.typesafe.config.Config;
-import io.actormesh.runtime.codec.Drift;
+import io.actormesh.runtime.codec.value.Drift;
 import io.actormesh.state.JournalRow.Value;
 import io.actormesh.state.SnapshotTable.Row;
 import java.sql.Connection;

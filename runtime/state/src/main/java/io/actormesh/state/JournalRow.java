@@ -2,8 +2,8 @@ package io.actormesh.state;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.actormesh.runtime.codec.Drift;
-import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.stored.StoredCodec;
+import io.actormesh.runtime.codec.value.Drift;
 import io.actormesh.runtime.state.DeletionMarker;
 import io.actormesh.runtime.state.EventOrigin;
 import io.actormesh.runtime.state.SharedValue;

@@ -1,7 +1,7 @@
 package io.actormesh.state;
 
-import io.actormesh.runtime.codec.StoredCodec;
-import io.actormesh.runtime.codec.UnknownFields;
+import io.actormesh.runtime.codec.jackson.UnknownFields;
+import io.actormesh.runtime.codec.stored.StoredCodec;
 import io.actormesh.runtime.state.StateSerializer;
 import io.actormesh.runtime.state.StateSerializer.Serialized;
 import io.actormesh.runtime.state.StoredTypeBinding;

@@ -1,6 +1,6 @@
 package io.actormesh.state;
 
-import io.actormesh.runtime.codec.Drift;
+import io.actormesh.runtime.codec.value.Drift;
 import io.actormesh.runtime.state.EntityFunctions;
 import io.actormesh.runtime.state.StateComparison;
 import io.actormesh.runtime.state.StateComparison.Scope;

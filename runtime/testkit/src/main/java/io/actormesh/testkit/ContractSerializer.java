@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.codec.CodecException;
-import io.actormesh.runtime.codec.Codecs;
 import io.actormesh.runtime.codec.OperationCodec;
 import io.actormesh.runtime.codec.PayloadCodec;
 import io.actormesh.runtime.codec.ReferenceText;
-import io.actormesh.runtime.codec.ValueCodec;
+import io.actormesh.runtime.codec.jackson.ValueCodec;
+import io.actormesh.runtime.codec.wire.Codecs;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.Shape;

@@ -18,7 +18,7 @@ import io.actormesh.runtime.client.RequestBinding;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.client.StubbedCall;
 import io.actormesh.runtime.client.layer.CallLayers;
-import io.actormesh.runtime.codec.Codecs;
+import io.actormesh.runtime.codec.wire.Codecs;
 import io.actormesh.runtime.context.BindingRules;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.instance.ReplyRef;

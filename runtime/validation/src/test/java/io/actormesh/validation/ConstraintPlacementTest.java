@@ -3,9 +3,9 @@ package io.actormesh.validation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.runtime.codec.JsonMessages;
-import io.actormesh.runtime.codec.JsonProblem;
 import io.actormesh.runtime.codec.MessageValidator;
+import io.actormesh.runtime.codec.json.JsonMessages;
+import io.actormesh.runtime.codec.json.JsonProblem;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.validation.Placements.Case;

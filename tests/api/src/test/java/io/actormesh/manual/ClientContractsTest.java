@@ -24,7 +24,7 @@ class ClientContractsTest {
   private static final List<String> CLIENT_CLASSES =
       List.of(
           "io.actormesh.client.MeshClient",
-          "io.actormesh.runtime.codec.JsonMessages",
+          "io.actormesh.runtime.codec.json.JsonMessages",
           "io.actormesh.runtime.contract.ServiceContract",
           "org.apache.pekko.Done",
           "org.apache.pekko.actor.typed.ActorRef",

@@ -15,7 +15,7 @@ import io.actormesh.runtime.client.CallExplanation;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.ServiceClient;
-import io.actormesh.runtime.codec.Codecs;
+import io.actormesh.runtime.codec.wire.Codecs;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.controller.PolicyOutcome.Status;

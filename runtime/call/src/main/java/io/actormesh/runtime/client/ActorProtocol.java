@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.actormesh.router.Endpoint;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.client.limit.CallerBytes;
-import io.actormesh.runtime.codec.DiagnosticJson;
+import io.actormesh.runtime.codec.json.DiagnosticJson;
 import io.actormesh.runtime.policy.OperationDefaults;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.client;
 
-import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.stored.StoredCodec;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.contract.Shape;

@@ -2,7 +2,7 @@ package io.actormesh.runtime.client;
 
 import io.actormesh.router.Endpoint;
 import io.actormesh.runtime.client.limit.CallerBytes;
-import io.actormesh.runtime.codec.DiagnosticJson;
+import io.actormesh.runtime.codec.json.DiagnosticJson;
 import io.actormesh.runtime.failure.FailureCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;

@@ -2,8 +2,8 @@ package io.actormesh.runtime.grpc;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.actormesh.runtime.codec.Drift;
-import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.stored.StoredCodec;
+import io.actormesh.runtime.codec.value.Drift;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FailureDetail;

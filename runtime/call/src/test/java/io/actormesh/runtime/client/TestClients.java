@@ -21,7 +21,7 @@ import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.OverloadPropagation;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.layer.CallLayers;
-import io.actormesh.runtime.codec.Codecs;
+import io.actormesh.runtime.codec.wire.Codecs;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.Link;

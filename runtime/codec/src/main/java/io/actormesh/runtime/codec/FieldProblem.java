@@ -54,7 +54,7 @@ public final class FieldProblem extends RuntimeException {
   /** Whether the description is known to contain no part of a value. */
   private boolean valueFree;
 
-  FieldProblem(CodecException.Problem kind, String problem) {
+  public FieldProblem(CodecException.Problem kind, String problem) {
     super(problem, null, false, false);
     this.kind = kind;
     this.problem = problem;
@@ -113,7 +113,7 @@ public final class FieldProblem extends RuntimeException {
   }
 
   /** Returns a copy without the path and description, which can quote map keys and values. */
-  FieldProblem redacted() {
+  public FieldProblem redacted() {
     return new FieldProblem(
         kind, valueFree ? problem : "invalid value (not shown, because JSON omits this field)");
   }
@@ -141,7 +141,7 @@ public final class FieldProblem extends RuntimeException {
   }
 
   /** Adds this problem to an earlier one, if there is one, and returns the first. */
-  FieldProblem after(@Nullable FieldProblem first) {
+  public FieldProblem after(@Nullable FieldProblem first) {
     if (first == null) {
       return this;
     }
@@ -153,12 +153,12 @@ public final class FieldProblem extends RuntimeException {
   }
 
   /** Returns whether the search for further problems has to end. */
-  boolean isFinal() {
+  public boolean isFinal() {
     return malformed || others.size() + 1 >= MAX_PROBLEMS;
   }
 
   /** Returns this problem and the others, except for one that concerns no field. */
-  List<FieldError> fieldErrors() {
+  public List<FieldError> fieldErrors() {
     return Stream.concat(Stream.of(this), others.stream())
         .filter(each -> !each.path.isEmpty())
         .limit(MAX_PROBLEMS)
@@ -170,7 +170,7 @@ public final class FieldProblem extends RuntimeException {
         .toList();
   }
 
-  CodecException.Problem kind() {
+  public CodecException.Problem kind() {
     return kind;
   }
 
@@ -178,11 +178,11 @@ public final class FieldProblem extends RuntimeException {
    * Returns the path, such as {@code .basket.lines[2].quantity}, or an empty string for the root
    * value.
    */
-  String path() {
+  public String path() {
     return path;
   }
 
-  String problem() {
+  public String problem() {
     return problem;
   }
 
@@ -212,7 +212,7 @@ public final class FieldProblem extends RuntimeException {
   }
 
   /** Truncates and escapes an untrusted name like {@link #quote}, but does not add quotes. */
-  static String sanitize(String name) {
+  public static String sanitize(String name) {
     StringBuilder result = new StringBuilder();
     name.codePoints().limit(MAX_NAME_LENGTH).forEach(character -> escape(character, result));
     return name.codePointCount(0, name.length()) > MAX_NAME_LENGTH

@@ -9,19 +9,19 @@ package io.actormesh.runtime.codec;
  */
 public record UnknownValue(String path, String name) {
 
-  static UnknownValue field(String field) {
+  public static UnknownValue field(String field) {
     return new UnknownValue("." + field, "");
   }
 
-  static UnknownValue named(String name) {
+  public static UnknownValue named(String name) {
     return new UnknownValue("", name);
   }
 
-  UnknownValue inField(String field) {
+  public UnknownValue inField(String field) {
     return new UnknownValue("." + field + path, name);
   }
 
-  UnknownValue inElement() {
+  public UnknownValue inElement() {
     return new UnknownValue("[]" + path, name);
   }
 

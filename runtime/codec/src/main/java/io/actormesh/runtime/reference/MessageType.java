@@ -1,7 +1,7 @@
 package io.actormesh.runtime.reference;
 
 import io.actormesh.runtime.codec.ReferenceText;
-import io.actormesh.runtime.codec.ValueCodec;
+import io.actormesh.runtime.codec.jackson.ValueCodec;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.UnionShape;

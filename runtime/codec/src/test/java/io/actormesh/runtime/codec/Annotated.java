@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 /** Records, classes and enums with Jackson annotations. */
 // Only the codecs use many of these members.
 @SuppressWarnings({"UnusedVariable", "UnusedMethod", "FieldCanBeLocal", "NullAway"})
-final class Annotated {
+public final class Annotated {
   private Annotated() {}
 
-  record Profile(
+  public record Profile(
       @JsonProperty("first_name") @JsonAlias("given") String firstName,
       @JsonIgnore String hash,
       @JsonProperty(access = WRITE_ONLY) String password,
@@ -46,43 +46,43 @@ final class Annotated {
     String token();
   }
 
-  record Inherits(
+  public record Inherits(
       String lastName, String internalNote, String token, @JsonProperty("zipCode") String zip)
       implements Conventions {}
 
   @JsonIgnoreProperties(
       value = {"id", "legacy"},
       allowGetters = true)
-  record AllowsGetters(int id, String name) {}
+  public record AllowsGetters(int id, String name) {}
 
   @JsonIgnoreProperties(value = "pin", allowSetters = true)
-  static final class AllowsSetters {
+  public static final class AllowsSetters {
     public String pin = "1234";
     public String name = "n";
   }
 
   @JsonIncludeProperties("name")
-  record Included(String name, String other) {}
+  public record Included(String name, String other) {}
 
   @JsonIgnoreType
-  record Credentials(String key) {}
+  public record Credentials(String key) {}
 
   @Retention(RetentionPolicy.RUNTIME)
   @JacksonAnnotationsInside
   @JsonIgnore
   @interface Sensitive {}
 
-  record Bundled(String name, @Sensitive String key, Credentials credentials) {}
+  public record Bundled(String name, @Sensitive String key, Credentials credentials) {}
 
   @JsonPropertyOrder({"b", "sum"})
-  record Ordered(int a, int b) {
+  public record Ordered(int a, int b) {
     @JsonProperty
     int sum() {
       return a + b;
     }
   }
 
-  record Inclusions(
+  public record Inclusions(
       @JsonInclude(Include.ALWAYS) @Nullable String always,
       @JsonInclude(Include.NON_NULL) Optional<String> nonNull,
       @JsonInclude(Include.NON_EMPTY) List<String> list,
@@ -93,25 +93,25 @@ final class Annotated {
       @JsonInclude(Include.NON_DEFAULT) Long count) {}
 
   @JsonInclude(Include.NON_DEFAULT)
-  static final class Defaults {
+  public static final class Defaults {
     public int size = 10;
     public String sort = "name";
     public List<String> tags = List.of("all");
 
-    static Defaults of(int size) {
+    public static Defaults of(int size) {
       Defaults defaults = new Defaults();
       defaults.size = size;
       return defaults;
     }
   }
 
-  record Email(@JsonValue String address) {}
+  public record Email(@JsonValue String address) {}
 
-  static final class Money {
+  public static final class Money {
     private final int amount;
     private final String currency;
 
-    Money(int amount, String currency) {
+    public Money(int amount, String currency) {
       this.amount = amount;
       this.currency = currency;
     }
@@ -129,14 +129,14 @@ final class Annotated {
     }
   }
 
-  enum Role {
+  public enum Role {
     @JsonProperty("admin")
     @JsonAlias("root")
     ADMIN,
     GUEST
   }
 
-  enum Level {
+  public enum Level {
     LOW,
     HIGH;
 
@@ -146,7 +146,7 @@ final class Annotated {
     }
   }
 
-  enum Size {
+  public enum Size {
     SMALL;
 
     @JsonCreator
@@ -155,10 +155,10 @@ final class Annotated {
     }
   }
 
-  record Values(
+  public record Values(
       Email email, Money price, Role role, Level level, Size size, Map<Role, Integer> byRole) {}
 
-  static final class Account {
+  public static final class Account {
     private final String card;
     private final String hash;
     private boolean isActive = true;
@@ -169,7 +169,7 @@ final class Annotated {
     @JsonIgnore private transient String cache = "cached";
 
     @JsonCreator
-    Account(@JsonProperty("card") String card, @JsonProperty("hash") String hash) {
+    public Account(@JsonProperty("card") String card, @JsonProperty("hash") String hash) {
       this.card = card;
       this.hash = hash;
     }
@@ -214,7 +214,7 @@ final class Annotated {
   }
 
   @JsonAutoDetect(fieldVisibility = Visibility.ANY, getterVisibility = Visibility.NONE)
-  static final class FieldsOnly {
+  public static final class FieldsOnly {
     private int count = 1;
 
     public int getTwice() {
@@ -222,7 +222,7 @@ final class Annotated {
     }
   }
 
-  static final class Counter {
+  public static final class Counter {
     private int count = 1;
 
     public int getCount() {
@@ -230,13 +230,13 @@ final class Annotated {
     }
   }
 
-  sealed interface Signal {}
+  public sealed interface Signal {}
 
-  enum Tick implements Signal {
+  public enum Tick implements Signal {
     INSTANCE
   }
 
-  enum Switch implements Signal {
+  public enum Switch implements Signal {
     @JsonProperty("on")
     ON,
     OFF

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.codec.CodecException.Problem;
 import io.actormesh.runtime.codec.Shop.Command;
+import io.actormesh.runtime.codec.wire.Codecs;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.netty.buffer.ByteBuf;

@@ -3,6 +3,7 @@ package io.actormesh.runtime.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.actormesh.runtime.codec.wire.Codecs;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.SchemaCompatibility;
 import io.actormesh.runtime.contract.ServiceContract;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import io.actormesh.runtime.codec.Shop.Command;
+import io.actormesh.runtime.codec.wire.Codecs;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.test.RandomValues;
 import io.actormesh.test.Tier;

@@ -3,6 +3,8 @@ package io.actormesh.runtime.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.runtime.codec.Shop.Command;
+import io.actormesh.runtime.codec.json.JsonMessages;
+import io.actormesh.runtime.codec.wire.Codecs;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.test.RandomValues;
 import java.util.List;

@@ -145,21 +145,21 @@ public final class Shop {
 
   record Greeting(String text) {}
 
-  record Tree(String name, List<Tree> children, Optional<Tree> twin) {}
+  public record Tree(String name, List<Tree> children, Optional<Tree> twin) {}
 
   record Basket(List<Line> lines) {}
 
-  record Line(String item, int quantity, BigDecimal price) {}
+  public record Line(String item, int quantity, BigDecimal price) {}
 
   record Receipt(UUID id, BigDecimal total) {}
 
   record Page<T>(List<T> items, Optional<T> last, List<Optional<Integer>> marks) {}
 
-  sealed interface Payment {}
+  public sealed interface Payment {}
 
-  record CreditCard(String number, YearMonth expires) implements Payment {}
+  public record CreditCard(String number, YearMonth expires) implements Payment {}
 
-  record Cash() implements Payment {}
+  public record Cash() implements Payment {}
 
   sealed interface Expression {}
 
@@ -193,7 +193,7 @@ public final class Shop {
     abstract int days();
   }
 
-  enum Color {
+  public enum Color {
     RED,
     GREEN,
     BLUE

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.actormesh.runtime.codec.wire.Codecs;
+import io.actormesh.runtime.codec.wire.IncomingValues;
+import io.actormesh.runtime.codec.wire.OutgoingValues;
 import io.actormesh.runtime.contract.FormerName;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.RequestGaps;

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.actormesh.runtime.codec.json.JsonMessages;
+import io.actormesh.runtime.codec.json.JsonProblem;
+import io.actormesh.runtime.codec.stored.StoredCodec;
+import io.actormesh.runtime.codec.wire.Codecs;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.TypeConversion;

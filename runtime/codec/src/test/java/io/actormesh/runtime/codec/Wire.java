@@ -10,17 +10,17 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /** Helpers that encode values to bytes and decode them again. All pooled buffers are released. */
-final class Wire {
-  static final ByteBufAllocator ALLOCATOR = PooledByteBufAllocator.DEFAULT;
-  static final int MAX_BYTES = 1 << 20;
+public final class Wire {
+  public static final ByteBufAllocator ALLOCATOR = PooledByteBufAllocator.DEFAULT;
+  public static final int MAX_BYTES = 1 << 20;
 
   private Wire() {}
 
-  static <C> byte[] request(PayloadCodec codec, Operation<C> operation, C message) {
+  public static <C> byte[] request(PayloadCodec codec, Operation<C> operation, C message) {
     return toBytesAndRelease(codec.of(operation).encodeRequest(message, ALLOCATOR, MAX_BYTES));
   }
 
-  static <C> C request(
+  public static <C> C request(
       PayloadCodec codec, Operation<C> operation, byte[] bytes, @Nullable ActorRef<?> replyTo) {
     ByteBuf direct = ALLOCATOR.directBuffer().writeBytes(bytes);
     try {
@@ -30,11 +30,11 @@ final class Wire {
     }
   }
 
-  static byte[] reply(PayloadCodec codec, Operation<?> operation, Object reply) {
+  public static byte[] reply(PayloadCodec codec, Operation<?> operation, Object reply) {
     return toBytesAndRelease(codec.of(operation).encodeReply(reply, ALLOCATOR, MAX_BYTES));
   }
 
-  static Object reply(PayloadCodec codec, Operation<?> operation, byte[] bytes) {
+  public static Object reply(PayloadCodec codec, Operation<?> operation, byte[] bytes) {
     return codec.of(operation).decodeReply(Unpooled.wrappedBuffer(bytes));
   }
 

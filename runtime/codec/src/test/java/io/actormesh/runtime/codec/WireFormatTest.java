@@ -3,7 +3,9 @@ package io.actormesh.runtime.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.runtime.codec.Carried.Command;
+import io.actormesh.runtime.codec.value.Carried;
+import io.actormesh.runtime.codec.value.Carried.Command;
+import io.actormesh.runtime.codec.wire.Codecs;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,8 +3,8 @@ package io.actormesh.runtime.durable;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.actormesh.runtime.codec.CodecException;
-import io.actormesh.runtime.codec.Drift;
-import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.stored.StoredCodec;
+import io.actormesh.runtime.codec.value.Drift;
 import io.actormesh.runtime.config.StartRejectedException;
 import io.actormesh.runtime.config.StateSettings.PrefixCheck;
 import io.actormesh.runtime.contract.FormerNames;

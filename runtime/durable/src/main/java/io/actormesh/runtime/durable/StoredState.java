@@ -2,7 +2,7 @@ package io.actormesh.runtime.durable;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.actormesh.runtime.codec.RoundTripWarnings;
+import io.actormesh.runtime.codec.stored.RoundTripWarnings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;

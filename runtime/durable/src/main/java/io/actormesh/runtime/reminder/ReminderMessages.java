@@ -2,7 +2,7 @@ package io.actormesh.runtime.reminder;
 
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.codec.CodecException;
-import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.stored.StoredCodec;
 import io.actormesh.runtime.contract.FieldPath;
 import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.Operation;

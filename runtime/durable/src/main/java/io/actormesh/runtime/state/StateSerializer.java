@@ -2,8 +2,8 @@ package io.actormesh.runtime.state;
 
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.codec.CodecException;
-import io.actormesh.runtime.codec.Drift;
-import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.stored.StoredCodec;
+import io.actormesh.runtime.codec.value.Drift;
 import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.contract.UnionShape;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.view;
 
-import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.stored.StoredCodec;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.state.view.ColumnType;

@@ -2,9 +2,9 @@ package io.actormesh.runtime.view;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.codec.Drift;
-import io.actormesh.runtime.codec.RoundTripWarnings;
-import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.stored.RoundTripWarnings;
+import io.actormesh.runtime.codec.stored.StoredCodec;
+import io.actormesh.runtime.codec.value.Drift;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.Shape;

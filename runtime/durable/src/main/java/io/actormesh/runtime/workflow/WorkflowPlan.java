@@ -2,8 +2,8 @@ package io.actormesh.runtime.workflow;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.codec.LocalCopies;
-import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.compact.LocalCopies;
+import io.actormesh.runtime.codec.stored.StoredCodec;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.contract.TypeConversion;

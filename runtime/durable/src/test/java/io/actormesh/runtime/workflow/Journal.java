@@ -3,7 +3,7 @@ package io.actormesh.runtime.workflow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.stored.StoredCodec;
 import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.workflow.PlannedStep.Call;
 import io.actormesh.runtime.workflow.PlannedStep.Delay;

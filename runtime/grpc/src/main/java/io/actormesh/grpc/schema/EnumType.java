@@ -2,8 +2,8 @@ package io.actormesh.grpc.schema;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
-import io.actormesh.runtime.codec.ExternalValues;
 import io.actormesh.runtime.codec.FieldProblem;
+import io.actormesh.runtime.codec.json.ExternalValues;
 import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.Shape;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.actormesh.grpc.schema;
 
 import io.actormesh.runtime.codec.CodecException;
-import io.actormesh.runtime.codec.ExternalValues;
 import io.actormesh.runtime.codec.FieldProblem;
-import io.actormesh.runtime.codec.JsonText;
+import io.actormesh.runtime.codec.json.ExternalValues;
+import io.actormesh.runtime.codec.json.JsonText;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;

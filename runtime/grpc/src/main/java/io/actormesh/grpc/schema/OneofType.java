@@ -1,7 +1,7 @@
 package io.actormesh.grpc.schema;
 
-import io.actormesh.runtime.codec.ExternalValues;
 import io.actormesh.runtime.codec.FieldProblem;
+import io.actormesh.runtime.codec.json.ExternalValues;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

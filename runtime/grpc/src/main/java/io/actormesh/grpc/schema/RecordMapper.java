@@ -1,7 +1,7 @@
 package io.actormesh.grpc.schema;
 
-import io.actormesh.runtime.codec.ExternalValues;
 import io.actormesh.runtime.codec.FieldProblem;
+import io.actormesh.runtime.codec.json.ExternalValues;
 import io.actormesh.runtime.codec.mapping.Conversion;
 import io.actormesh.runtime.codec.mapping.JsonField;
 import io.actormesh.runtime.codec.mapping.ObjectMapping;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
-import io.actormesh.runtime.codec.ExternalValues;
 import io.actormesh.runtime.codec.FieldProblem;
+import io.actormesh.runtime.codec.json.ExternalValues;
 import io.actormesh.runtime.contract.Shape;
 import java.io.IOException;
 import java.time.Year;

@@ -8,7 +8,7 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.actormesh.grpc.schema.AllTypes.Echo;
 import io.actormesh.runtime.codec.CodecException;
-import io.actormesh.runtime.codec.JsonMessages;
+import io.actormesh.runtime.codec.json.JsonMessages;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.test.RandomValues;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.client.MeshRequest;
-import io.actormesh.runtime.codec.LocalCopies;
+import io.actormesh.runtime.codec.compact.LocalCopies;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.host.instance.HostedCall;
 import io.actormesh.runtime.host.instance.ReplyRef;

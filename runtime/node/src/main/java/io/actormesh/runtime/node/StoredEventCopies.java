@@ -1,6 +1,6 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.stored.StoredCodec;
 import io.actormesh.runtime.contract.ContractException;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.Shape;

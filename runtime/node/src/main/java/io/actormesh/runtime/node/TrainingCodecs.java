@@ -1,10 +1,10 @@
 package io.actormesh.runtime.node;
 
-import io.actormesh.runtime.codec.Codecs;
-import io.actormesh.runtime.codec.ContractSelfCheck;
-import io.actormesh.runtime.codec.JsonSamples;
 import io.actormesh.runtime.codec.PayloadCodec;
-import io.actormesh.runtime.codec.RoundTripWarnings;
+import io.actormesh.runtime.codec.json.JsonSamples;
+import io.actormesh.runtime.codec.stored.RoundTripWarnings;
+import io.actormesh.runtime.codec.value.ContractSelfCheck;
+import io.actormesh.runtime.codec.wire.Codecs;
 import io.actormesh.runtime.contract.ContractException;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;

@@ -1,11 +1,11 @@
 package io.actormesh.durable.types;
 
-import io.actormesh.runtime.codec.Codecs;
-import io.actormesh.runtime.codec.IncomingValues;
 import io.actormesh.runtime.codec.OperationCodec;
-import io.actormesh.runtime.codec.OutgoingValues;
 import io.actormesh.runtime.codec.PayloadCodec;
-import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.stored.StoredCodec;
+import io.actormesh.runtime.codec.wire.Codecs;
+import io.actormesh.runtime.codec.wire.IncomingValues;
+import io.actormesh.runtime.codec.wire.OutgoingValues;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.RequestGaps;
 import io.actormesh.runtime.contract.SchemaCompatibility;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.client.layer;
 
 import io.actormesh.runtime.client.Call;
-import io.actormesh.runtime.codec.DiagnosticJson;
+import io.actormesh.runtime.codec.json.DiagnosticJson;
 
 /** A JSON serializer for the messages and replies of calls. This class is thread-safe. */
 final class CallJson {

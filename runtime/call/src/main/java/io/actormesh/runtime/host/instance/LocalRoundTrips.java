@@ -2,10 +2,10 @@ package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.ElementCodec;
-import io.actormesh.runtime.codec.LocalCopies;
 import io.actormesh.runtime.codec.LocalSerialization;
 import io.actormesh.runtime.codec.OperationCodec;
 import io.actormesh.runtime.codec.UnsentFields;
+import io.actormesh.runtime.codec.compact.LocalCopies;
 import io.actormesh.runtime.contract.BoundedReply;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.host.instance;
 
 import io.actormesh.runtime.codec.CodecException;
-import io.actormesh.runtime.codec.LocalCopies;
 import io.actormesh.runtime.codec.OperationCodec;
+import io.actormesh.runtime.codec.compact.LocalCopies;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.host.instance;
 
-import io.actormesh.runtime.codec.LocalCopies;
 import io.actormesh.runtime.codec.OperationCodec;
+import io.actormesh.runtime.codec.compact.LocalCopies;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.link.InboundCall;

@@ -1,10 +1,10 @@
 package io.actormesh.runtime.host.service;
 
 import io.actormesh.runtime.codec.CodecException;
-import io.actormesh.runtime.codec.Codecs;
-import io.actormesh.runtime.codec.IncomingValues;
 import io.actormesh.runtime.codec.OperationCodec;
 import io.actormesh.runtime.codec.PayloadCodec;
+import io.actormesh.runtime.codec.wire.Codecs;
+import io.actormesh.runtime.codec.wire.IncomingValues;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.SchemaCompatibility;
 import io.actormesh.runtime.contract.ServiceContract;

@@ -6,7 +6,7 @@ import static io.actormesh.runtime.codec.schema.SchemaLines.RECORD;
 import static io.actormesh.runtime.codec.schema.SchemaLines.UNION;
 import static io.actormesh.runtime.codec.schema.SchemaPaths.SEPARATOR;
 
-import io.actormesh.runtime.codec.TypeChanges;
+import io.actormesh.runtime.codec.jackson.TypeChanges;
 import io.actormesh.runtime.contract.Aliases;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;

@@ -2,7 +2,7 @@ package io.actormesh.runtime.codec.schema;
 
 import static io.actormesh.runtime.codec.schema.SchemaPaths.SEPARATOR;
 
-import io.actormesh.runtime.codec.TypeChanges;
+import io.actormesh.runtime.codec.jackson.TypeChanges;
 import io.actormesh.runtime.contract.AcceptedChange;
 import io.actormesh.runtime.contract.Aliases;
 import io.actormesh.runtime.contract.CompositeShape;

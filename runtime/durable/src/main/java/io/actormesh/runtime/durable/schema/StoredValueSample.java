@@ -1,8 +1,8 @@
 package io.actormesh.runtime.durable.schema;
 
 import io.actormesh.runtime.codec.CodecException;
-import io.actormesh.runtime.codec.Drift;
-import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.stored.StoredCodec;
+import io.actormesh.runtime.codec.value.Drift;
 import io.actormesh.runtime.state.PrefixSample;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StateDatabase.Row;

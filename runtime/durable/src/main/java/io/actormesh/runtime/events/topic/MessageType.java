@@ -1,7 +1,7 @@
 package io.actormesh.runtime.events.topic;
 
-import io.actormesh.runtime.codec.RoundTripWarnings;
-import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.stored.RoundTripWarnings;
+import io.actormesh.runtime.codec.stored.StoredCodec;
 import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.Shapes;
 import io.actormesh.runtime.contract.StoredType;

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.runtime.call.IdempotencyKeys;
 import io.actormesh.runtime.codec.CodecException;
-import io.actormesh.runtime.codec.Drift;
-import io.actormesh.runtime.codec.StoredCodec;
+import io.actormesh.runtime.codec.stored.StoredCodec;
+import io.actormesh.runtime.codec.value.Drift;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ReplyKind;

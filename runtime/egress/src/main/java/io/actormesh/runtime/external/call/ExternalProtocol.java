@@ -10,7 +10,7 @@ import io.actormesh.runtime.client.HedgeExclusion;
 import io.actormesh.runtime.client.OperationTarget;
 import io.actormesh.runtime.client.TargetProtocol;
 import io.actormesh.runtime.client.limit.CallerBytes;
-import io.actormesh.runtime.codec.DiagnosticJson;
+import io.actormesh.runtime.codec.json.DiagnosticJson;
 import io.actormesh.runtime.external.http.UpstreamRequest;
 import io.actormesh.runtime.external.http.UpstreamResponse;
 import io.actormesh.runtime.failure.FailureCode;

@@ -4,7 +4,7 @@ import static io.actormesh.runtime.ingress.form.FormText.invalid;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import io.actormesh.runtime.codec.BodyParts;
+import io.actormesh.runtime.codec.json.BodyParts;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.FormFile;
 import io.actormesh.runtime.contract.Shape;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.ingress.contract;
 
-import io.actormesh.runtime.codec.JsonText;
+import io.actormesh.runtime.codec.json.JsonText;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.ingress.route.FieldKind;

@@ -1,11 +1,11 @@
 package io.actormesh.runtime.ingress.contract;
 
-import io.actormesh.runtime.codec.BodyParts;
 import io.actormesh.runtime.codec.CodecException;
-import io.actormesh.runtime.codec.InputRules;
-import io.actormesh.runtime.codec.JsonMessages;
-import io.actormesh.runtime.codec.JsonProblem;
 import io.actormesh.runtime.codec.MessageValidator;
+import io.actormesh.runtime.codec.json.BodyParts;
+import io.actormesh.runtime.codec.json.InputRules;
+import io.actormesh.runtime.codec.json.JsonMessages;
+import io.actormesh.runtime.codec.json.JsonProblem;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;

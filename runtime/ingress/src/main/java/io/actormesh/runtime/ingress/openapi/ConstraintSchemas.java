@@ -4,7 +4,7 @@ import static io.actormesh.runtime.codec.mapping.DeclaredConstraints.attribute;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.actormesh.runtime.codec.ExternalValues;
+import io.actormesh.runtime.codec.json.ExternalValues;
 import io.actormesh.runtime.codec.mapping.DeclaredConstraint;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;

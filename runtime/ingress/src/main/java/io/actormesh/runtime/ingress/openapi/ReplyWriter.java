@@ -2,7 +2,7 @@ package io.actormesh.runtime.ingress.openapi;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.actormesh.runtime.codec.JsonSamples;
+import io.actormesh.runtime.codec.json.JsonSamples;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.ingress.route.HeaderTemplate;

@@ -2,7 +2,7 @@ package io.actormesh.runtime.ingress.request;
 
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.codec.CodecException;
-import io.actormesh.runtime.codec.JsonMessages;
+import io.actormesh.runtime.codec.json.JsonMessages;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.FieldError;
 import io.actormesh.runtime.failure.InvalidRequest;

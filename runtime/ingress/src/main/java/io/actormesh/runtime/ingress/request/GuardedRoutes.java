@@ -1,6 +1,6 @@
 package io.actormesh.runtime.ingress.request;
 
-import io.actormesh.runtime.codec.CanonicalText;
+import io.actormesh.runtime.codec.json.CanonicalText;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.auth.GuardedCall;

@@ -2,7 +2,7 @@ package io.actormesh.runtime.ingress.request;
 
 import io.actormesh.membership.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
-import io.actormesh.runtime.codec.BoundComponents;
+import io.actormesh.runtime.codec.json.BoundComponents;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.ExposedService;

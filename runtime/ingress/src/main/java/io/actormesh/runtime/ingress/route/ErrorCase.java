@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.route;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import io.actormesh.runtime.codec.JsonMessages;
+import io.actormesh.runtime.codec.json.JsonMessages;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.ContractFindings;

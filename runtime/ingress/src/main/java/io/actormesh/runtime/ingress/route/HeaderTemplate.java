@@ -2,7 +2,7 @@ package io.actormesh.runtime.ingress.route;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.actormesh.runtime.codec.JsonText;
+import io.actormesh.runtime.codec.json.JsonText;
 import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.runtime.failure.FailureCode;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.route;
 
-import io.actormesh.runtime.codec.JsonBinding;
-import io.actormesh.runtime.codec.JsonText;
+import io.actormesh.runtime.codec.json.JsonBinding;
+import io.actormesh.runtime.codec.json.JsonText;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.Shape;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.ingress.route;
 
-import io.actormesh.runtime.codec.JsonText;
+import io.actormesh.runtime.codec.json.JsonText;
 import io.actormesh.runtime.contract.CompositeShape;
 import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.contract.Operation;

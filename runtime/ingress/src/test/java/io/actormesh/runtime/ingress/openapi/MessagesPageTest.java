@@ -5,10 +5,10 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.actormesh.runtime.codec.Codecs;
-import io.actormesh.runtime.codec.JsonMessages;
-import io.actormesh.runtime.codec.JsonProblem;
-import io.actormesh.runtime.codec.JsonSamples;
+import io.actormesh.runtime.codec.json.JsonMessages;
+import io.actormesh.runtime.codec.json.JsonProblem;
+import io.actormesh.runtime.codec.json.JsonSamples;
+import io.actormesh.runtime.codec.wire.Codecs;
 import io.actormesh.runtime.contract.CarriedTypes;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;

@@ -10,7 +10,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import io.actormesh.runtime.codec.JsonMessages;
+import io.actormesh.runtime.codec.json.JsonMessages;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.Shape;
 import io.actormesh.test.RandomValues;

@@ -2,7 +2,7 @@ package com.example.shop
 
 import com.fasterxml.jackson.annotation.JsonCreator
 import io.actormesh.runtime.codec.CodecException
-import io.actormesh.runtime.codec.StoredCodec
+import io.actormesh.runtime.codec.stored.StoredCodec
 import io.actormesh.runtime.contract.ContractException
 import io.actormesh.runtime.contract.FormerName
 import io.actormesh.runtime.contract.StoredType
