@@ -36,6 +36,8 @@ public final class StepLimit {
   /**
    * Returns a deadline on the application clock. Derive it from the event's timestamp, or each
    * redelivery will postpone it.
+   *
+   * <p>The next redelivery notices the deadline, after the consumer's current backoff.
    */
   public static StepLimit until(Instant deadline) {
     return new StepLimit(Integer.MAX_VALUE, requireNonNull(deadline, "deadline"));

@@ -10,7 +10,23 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.pattern.StatusReply;
 import org.jspecify.annotations.Nullable;
 
-/** The final result of a step with a {@link StepLimit}, on which a saga can act. */
+/**
+ * The final result of a step with a {@link StepLimit}, on which a saga can act.
+ *
+ * <p>The outcome is {@link #UNKNOWN} instead of {@link #NOT_STARTED} if an attempt may have left no
+ * record:
+ *
+ * <ul>
+ *   <li>A restore or a failover of the database may have lost the record.
+ *   <li>An attempt may have run without the limit, because the event has failed before its first
+ *       limited step, or has waited in the database, as after a crash. This is not detected if an
+ *       earlier step already had a limit, so add limits while no events are pending.
+ * </ul>
+ *
+ * <p>A limited step retries the status 409 until its limit. After any attempt that may have
+ * started, another rejection abandons the step as {@link #UNKNOWN}, unless its target is
+ * deduplicated.
+ */
 public enum StepOutcome {
   /** The step has taken effect. The future of its call contains the reply. */
   SUCCEEDED,

@@ -62,6 +62,17 @@ public final class OperationBuilder {
    * service must be keyed and event-sourced, and must store its events in PostgreSQL, MariaDB,
    * MySQL or H2.
    *
+   * <p>In an {@code EventSourcedBehavior}, a key commits with the first write of its call. That
+   * write may come from a later message that contains the command or its reply reference, as with
+   * {@code pipeToSelf}. The reply is normally stored by a second statement, so a crash between the
+   * two loses it. For the call of an event handler, the function of {@code thenReply} runs just
+   * before the commit, and its result commits with the events. That requires a lambda or method
+   * reference that captures only values, such as records and strings. A function that captures
+   * {@code this} could have side effects, so it runs after the commit.
+   *
+   * <p>After 1,024 timed-out calls without a reply or a write, an entity rejects new keys with
+   * {@code MESH-QUEUE-FULL} until it replies, persists or is passivated.
+   *
    * @param retention the minimum time for which a key is remembered, from 1 second to 3,650 days. A
    *     key is retained at least until 5 s after its first call's deadline, and a generated key for
    *     about a minute after it

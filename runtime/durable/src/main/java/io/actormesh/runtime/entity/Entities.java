@@ -18,6 +18,10 @@ import org.jetbrains.annotations.ApiStatus;
  * <p>To determine an entity's persistence ID, a node creates the entity's behavior and stops it
  * before recovery. The service's behavior factory therefore runs once for each method call that
  * reads the database.
+ *
+ * <p>The factory must return the persistent behavior without waiting for a message. Passivation and
+ * erasure give an actor 5 seconds to finish its accepted calls. If it has not stopped after 10
+ * seconds, the stage fails and names the node to restart.
  */
 public interface Entities {
 
@@ -38,6 +42,8 @@ public interface Entities {
   /**
    * Returns a page of an entity's events, or its durable state as a single element. A page of large
    * events can be shorter than the limit.
+   *
+   * <p>A value above 128 KiB is omitted.
    *
    * @param from the first sequence number, such as the last one of the previous page plus one
    * @param limit the page size, from 1 to {@link #MAX_LIMIT}
@@ -62,6 +68,12 @@ public interface Entities {
    * only one consumer may erase it. If clients can use the key again, delete it with a decision
    * instead.
    *
+   * <p>The erasure waits up to 3 seconds for consumers other than views to handle the key's pending
+   * events, and then fails with an error that names the consumer. An entity with more than 2,000
+   * rows in a table is erased in steps, during which its calls wait or fail with {@code
+   * MESH-STATE-UNAVAILABLE}. After a failure or a crash, such an erasure continues within 20
+   * seconds. Its audit log has {@code status=IN_PROGRESS}, and finally {@code status=OK}.
+   *
    * @return the number of deleted events, snapshots, states and reminders
    */
   CompletionStage<Integer> erase(String key);
@@ -69,6 +81,9 @@ public interface Entities {
   /**
    * Returns the pending reminders ordered by due time, so overdue reminders are first. For all
    * entities, they are selected from the 10,000 with the earliest attempts.
+   *
+   * <p>The result includes the pending work of a {@code DurableEntity} as {@code $expiry-<sequence
+   * number>} and {@code $erasure-<sequence number>}. A canceled expiry is listed until it is due.
    *
    * @param key an entity's key, or an empty string for the reminders of all entities
    * @param limit the maximum number of results, from 1 to {@link #MAX_LIMIT}
@@ -95,6 +110,9 @@ public interface Entities {
    *
    * <p>The stage fails with {@link IllegalStateException} if the entity cannot be verified, for
    * example because its first events have been deleted.
+   *
+   * <p>The other causes are an event that cannot be read, a fold that throws, and an event with a
+   * field that this release ignores, as after a rollback. Such an entity keeps its snapshots.
    *
    * @return a description of the first difference, or empty if there was none
    */

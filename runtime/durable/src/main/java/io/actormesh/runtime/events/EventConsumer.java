@@ -20,6 +20,45 @@ import org.jetbrains.annotations.ApiStatus;
  * the mesh. The starting point applies only when the name is first registered; afterward, the
  * consumer resumes where it stopped.
  *
+ * <h2>Retries</h2>
+ *
+ * <p>First retries use at most a quarter of the concurrency, and later ones half. A failure belongs
+ * to the <i>group</i> of the service whose call has caused it. All other failures, and first
+ * attempts, share one group. In a workflow, each step and each compensation is a group. Groups take
+ * turns, and each has its own outage backoff on each node:
+ *
+ * <ul>
+ *   <li>After 200 failures of at least eight keys without a successful retry, the group is limited
+ *       to four retries per second. Half of them go to the keys whose failures started most
+ *       recently.
+ *   <li>A first attempt, a first retry and a retry that an operator requests are exempt, and do not
+ *       wait for other retries.
+ *   <li>Each successful retry allows 16 further retries. After an outage, it also ends the backoff
+ *       of two other keys. The rate therefore doubles with each success after an outage, while the
+ *       recovery of a single key causes only a few calls.
+ * </ul>
+ *
+ * <h2>Memory</h2>
+ *
+ * <p>A node keeps up to 16 MiB of events in memory for each consumer, including those in flight,
+ * and at most 1/32 of the heap. Up to three reads in progress add 1 MiB plus one event each, and
+ * only one read runs if the events are large. While hanging deliveries of large events fill this
+ * memory, the backlog waits for their timeout.
+ *
+ * <p>The consumers and views of a service share the decoding of an event on each node. Each
+ * receives its own copy of the event's lists, maps, arrays and classes other than records. A
+ * mutable event of a custom serializer is decoded for each consumer. Consumers that read the same
+ * backlog within 10 seconds also share its payloads, of which a node keeps up to 8 MiB. Each
+ * consumer still queries which of its events are pending, so it receives no erased event from that
+ * memory. Retries and events in lanes are read separately.
+ *
+ * <h2>Event adapters</h2>
+ *
+ * <p>Events are read as in a recovery: tags are removed, and the journal's adapters run before the
+ * behavior's {@code EventAdapter}. The events from one stored event are retried together. If the
+ * adapter has fields, the node briefly starts each key's behavior to obtain it, so prefer a
+ * constant adapter.
+ *
  * @param <E> the type of the events that the handler receives. Events of other types are
  *     acknowledged without calling the handler
  */
@@ -58,6 +97,10 @@ public final class EventConsumer<E> {
    * default, 64 keys are handled concurrently, and up to 960 deliveries that have taken more than
    * 500 ms do not count.
    *
+   * <p>The default of 960 applies to each failure group. With this method, the limit is exact: a
+   * hanging handler occupies its slot until its timeout, so choose a short timeout for a handler
+   * that may hang.
+   *
    * @throws IllegalArgumentException if the value is not between 1 and 1,024
    */
   public EventConsumer<E> withConcurrency(int keys) {
@@ -67,6 +110,11 @@ public final class EventConsumer<E> {
   /**
    * Returns a copy whose handler may take the given time per event. After the timeout, the delivery
    * counts as failed and is retried. The default is 30 seconds.
+   *
+   * <p>The handler's calls end by the timeout, but the handler is not canceled. A thread that is
+   * still blocked 10 seconds later is interrupted, and its node does not retry the key until the
+   * thread returns. While 256 threads of a failure group are blocked beyond their timeout, or
+   * retain a sixteenth of the heap, the group's deliveries on that node fail.
    *
    * @throws IllegalArgumentException if the timeout is not between 1 millisecond and 1 hour
    */
@@ -78,6 +126,10 @@ public final class EventConsumer<E> {
    * Returns a copy whose keys belong to lanes. The lanes take turns, and each has its own limits in
    * the whole mesh. A key's lane is its prefix before the first separator, or the whole key if it
    * has none. With {@code ":"}, the key {@code acme:order-7} belongs to the lane {@code acme}.
+   *
+   * <p>A key is parked unless the name of its lane has 1 to 100 characters. Events of other types
+   * than the declared one use no turn. The handler runs on the node that holds the lane, which need
+   * not hold the key. The Javadoc of {@link LaneLimits} has the limits of that node.
    *
    * @param limits the default limits of each lane
    * @throws IllegalArgumentException if the separator does not have 1 to 10 characters

@@ -14,6 +14,10 @@ import org.jetbrains.annotations.ApiStatus;
  * is down. The starting point applies only to the first registration; afterward, the subscription
  * resumes where it stopped.
  *
+ * <p>The subscriptions on a node decode a message once if they declare the same type and
+ * conversions, and each handler receives its own copy of the mutable parts. A subscription that
+ * lags behind the others by more than 8 MiB decodes its messages itself.
+ *
  * @param <T> the message type of the topic
  * @param <C> the protocol of the subscribing service
  */

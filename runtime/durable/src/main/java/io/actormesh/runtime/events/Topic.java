@@ -18,6 +18,10 @@ import org.jetbrains.annotations.ApiStatus;
  * <p>A topic is a built-in keyed service. It runs on the nodes that pass it to {@code
  * MeshNodeBuilder.host}, and its name selects its policy, including its access rules.
  *
+ * <p>Each ordering key is a short-lived entity that replays no messages. A message without a key
+ * gets a key that starts with {@code #}, and costs one recovery. The hosts store and send messages
+ * without decoding them, and do not know the contracts of the subscribers.
+ *
  * @param <T> the message type
  * @see Publisher
  * @see Subscription
@@ -65,6 +69,11 @@ public final class Topic<T> {
    * Returns a copy that retains its messages for the given time. A message is kept beyond that time
    * until every subscription has handled it. Only the nodes that host the topic use this value. If
    * they disagree, the longest retention applies.
+   *
+   * <p>A message's age is the database's time minus the timestamp from the node that stored it. One
+   * host deletes expired messages ten times per retention period. When a key's last message
+   * expires, its sequence numbers restart at 1, and a concurrent {@code publish} can fail with
+   * {@code MESH-STATE-UNAVAILABLE}. Repeat such a call.
    *
    * @throws IllegalArgumentException if the time is not between 1 second and 3,650 days
    */

@@ -31,6 +31,11 @@ import org.apache.pekko.actor.typed.ActorRef;
  * <p>Operations on the reminders of one key take effect in the order in which they are called on a
  * node, so there is no need to wait for one operation before starting the next. Thread-safe.
  *
+ * <p>If the database's clock is set back, periodic reminders and retries are rescheduled within 10
+ * seconds, or within 10 minutes if there are 10,000 or more reminders. A one-time reminder keeps
+ * its due time. A calendar reminder keeps it after a setback of up to 1 hour, so that no occurrence
+ * is repeated, and is rescheduled after a larger one.
+ *
  * @param <C> the service's protocol
  */
 public interface Reminders<C> {
@@ -88,6 +93,16 @@ public interface Reminders<C> {
    * <p>The times that a daylight saving change skips are delivered once, at the end of the gap. A
    * time that it repeats is delivered only the first time, unless the hour field matches every
    * hour.
+   *
+   * <p>These rules apply to a shift of any length. Skipped times and a match at the end of the gap
+   * are one delivery. A reminder whose expression or zone is replaced is next due at the first
+   * match after now. The idempotency key of an occurrence contains the schedule in place of the
+   * message.
+   *
+   * <p>A field is {@code *} or a list of values, ranges and steps, as in {@code 0,30}, {@code
+   * MON-FRI} and <code>*&#47;15</code>. A month is 1 to 12 or {@code JAN} to {@code DEC}. A day of
+   * the week is 0 to 7 or {@code SUN} to {@code SAT}, where 0 and 7 are Sunday. Seconds, {@code ?},
+   * {@code L} and {@code @daily} are not supported.
    *
    * @param expression the five fields of crontab, as in {@code 0 9 * * MON-FRI}: minute, hour, day
    *     of month, month and day of week. If both day fields are restricted, a day must match either

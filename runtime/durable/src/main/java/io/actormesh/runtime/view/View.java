@@ -46,6 +46,23 @@ import org.jspecify.annotations.Nullable;
  * actormesh_view_orders_v1_l0}, numbered in the order of the field names. Its elements are
  * shortened to 300 bytes.
  *
+ * <p>The table has a column in snake case for each field of the row. {@code mesh_row} holds the
+ * exact record, and {@code mesh_sequence_number} identifies the last applied event. On PostgreSQL,
+ * the fields have these types:
+ *
+ * <ul>
+ *   <li>Booleans, numbers and UUIDs are {@code boolean}, {@code integer}, {@code bigint}, {@code
+ *       real}, {@code double precision} and {@code uuid}.
+ *   <li>{@code BigDecimal}, {@code BigInteger} and {@code Duration}, in seconds, are {@code
+ *       numeric}.
+ *   <li>{@code Instant}, {@code OffsetDateTime} and {@code ZonedDateTime} are {@code timestamptz}.
+ *   <li>{@code LocalDate}, {@code LocalTime} and {@code LocalDateTime} are {@code date}, {@code
+ *       time} and {@code timestamp}.
+ *   <li>Strings, enums and other scalars are {@code text}.
+ *   <li>{@code byte[]} is {@code bytea}. Records, collections and maps are {@code jsonb}.
+ *   <li>An {@code Optional} has the type of its value.
+ * </ul>
+ *
  * @param <R> the row type
  */
 public final class View<R> {

@@ -120,6 +120,25 @@ public final class ExternalClient {
    * any other failure, a redelivery sends the request again. That includes 408, 425 and 429, a 4xx
    * response that an earlier attempt may have caused, 401 and 407.
    *
+   * <p>Within one delivery, two requests are the same if their path, query, body and headers are.
+   * The HTTP method counts as the operation, so each method has its own steps. Headers that a retry
+   * may renew are not compared: credentials such as {@code Authorization}, {@code Cookie} and
+   * {@code X-Auth-Token}, signatures, nonces, trace headers, request IDs, and timestamps such as
+   * {@code Date} and {@code X-Timestamp}.
+   *
+   * <p>If a response has {@code Retry-After}, in seconds or as a date, or gRPC's {@code
+   * grpc-retry-pushback-ms}, the step is not attempted again before that time, for at most 7 days.
+   * The time is stored, so it outlasts a restart. An earlier call of the step fails with {@code
+   * MESH-OVERLOADED} and does not count toward its limit. {@code meshctl consumers reevaluate} ends
+   * the wait.
+   *
+   * <p>After an attempt that may have taken effect, {@code PUT} and {@code DELETE} count as
+   * idempotent only if the service's policy declares them so, because a repeated {@code DELETE}
+   * receives 404. The statuses 411, 414, 415 and 431 reject the form of a request, which no earlier
+   * attempt can have changed, so they are always rejections for a step without a limit. Other
+   * statuses can follow from the first attempt: a repeated charge may receive 402 because the first
+   * one has used up the balance, or 400 because the payment is already captured.
+   *
    * @see io.actormesh.runtime.client.ServiceClient#step(String)
    */
   public ExternalClient step(String name) {

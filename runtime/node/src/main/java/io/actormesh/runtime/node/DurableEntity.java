@@ -32,6 +32,65 @@ import org.apache.pekko.actor.typed.Behavior;
  * decides all waiting commands of an entity, commits their events together, and then replies. It
  * also takes snapshots. Running the entity requires the {@code actormesh-state} module.
  *
+ * <h2>Group commit</h2>
+ *
+ * <p>A lone command is written immediately. A group ends at 128 commands, 1,000 events, or 1 MiB of
+ * events or stored replies, and a command's events are never split. A command fails alone if it has
+ * expired, if a function throws, or if its event cannot be serialized. With another journal plugin
+ * or with event adapters, each command commits separately.
+ *
+ * <h2>New keys</h2>
+ *
+ * <p>On PostgreSQL, an operation skips the recovery while more than 80% of the entities that it
+ * starts are new, so a new key costs one statement. The entity decides on the empty state, and the
+ * insert checks that the key is new. If the key exists, or if the decision has no event, the entity
+ * recovers and decides again. The caller sees only the second outcome. A call that has an
+ * idempotency key, deletes the entity or schedules its expiry always needs a recovery.
+ *
+ * <h2>Mutable state</h2>
+ *
+ * <p>Replies are copied, so each shows the state after its own command. The entity recovers from
+ * the database if a command fails after the fold has modified the state, and after it has streamed
+ * a reply from a mutable state. To avoid the first cost, reject commands in the decision.
+ *
+ * <p>These faults fail the command, store nothing and name the function:
+ *
+ * <ul>
+ *   <li>A decision or a reply function modifies a stored value. It may only fill a cache in a
+ *       transient field.
+ *   <li>The empty state or the fold returns a shared object, such as a constant list, that is then
+ *       modified. All keys then fail.
+ *   <li>In the test kit, the state after a write differs from a replay. A test that counts the
+ *       fold's calls needs {@code actormesh.state.replay-check = off}.
+ * </ul>
+ *
+ * <p>Records and immutable collections need no check. Tests check every command, and so does
+ * production for up to 256 mutable values. In a larger state, a command checks the fields and the
+ * sizes of the collections. Only each function's first eight calls, and then one command in {@code
+ * values / 16}, check everything. A modification that they miss never reaches a snapshot: the
+ * entity discards it when a snapshot is due, and {@code meshctl check} reports it.
+ *
+ * <h2>Snapshots</h2>
+ *
+ * <p>The entity replaces its snapshot after 200 events, or if it is busy, after one second or 5,000
+ * events. With another snapshot plugin, it uses no snapshots. It saves none, and logs the reason,
+ * in these cases:
+ *
+ * <ul>
+ *   <li>The restored state would differ, as with a transient index that only the fold maintains, a
+ *       {@code TreeSet} in a field of type {@code Set}, or two fields that share a mutable object.
+ *   <li>The recovery has ignored a stored field, as after a rollback. Name a permanently removed
+ *       field in {@code @JsonIgnoreProperties}.
+ * </ul>
+ *
+ * <p>After any change to the class path, an entity's first recovery replays its events, and
+ * discards a snapshot that differs from the result. An entity with more than 100,000 events serves
+ * calls meanwhile, until the node has found a difference in the service. Because a fold can depend
+ * on a setting, a node also verifies each service's first recoveries, up to 20,000 events, and then
+ * a sample of 250 events per second. If the sample finds that the fold is not deterministic, {@code
+ * meshctl check} reports it. A snapshot whose events cannot be replayed is kept. {@code
+ * actormesh.state.replay-check = off} disables all these comparisons.
+ *
  * @param <C> the protocol of the service
  * @param <E> the type of the events
  * @param <S> the type of the state

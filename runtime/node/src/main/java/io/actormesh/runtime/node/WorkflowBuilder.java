@@ -29,6 +29,11 @@ import org.jspecify.annotations.Nullable;
  * retired} modify the last one. A name has up to 50 lowercase letters, digits and hyphens. Not
  * thread-safe.
  *
+ * <p>A later release may turn a wait into an action with the same name, or the reverse. An instance
+ * that is waiting then runs the action at its deadline. An instance that is retrying the action
+ * starts to wait, and its attempts are not compensated. If a release changes a timeout or a delay,
+ * a wait that has started keeps its deadline.
+ *
  * @param <S> the type of the state
  */
 public final class WorkflowBuilder<S> {
@@ -86,6 +91,16 @@ public final class WorkflowBuilder<S> {
    * Sets the retry schedule of the last step, which does not apply to its compensations. After the
    * last retry, the instance has {@linkplain WorkflowStatus.Phase#FAILED failed}.
    *
+   * <p>An exception, a {@link #stepTimeout} or a rejection with an unknown outcome uses a retry. A
+   * crash, a database outage or a full lane uses none. A {@code RetryLater} replaces the next
+   * delay, and the {@code Retry-After} header of an external service only lengthens it. Both also
+   * work without a schedule. After 1,000 such delays of one action, the instance counts as stuck,
+   * and still observes them.
+   *
+   * <p>If a release changes the schedule, a waiting retry keeps its time, and a failed instance
+   * stays failed. The new schedule applies from the next failure, and counts the retries that are
+   * already used.
+   *
    * @param delays the time from each failed attempt to the next. At most 1,000 are allowed. Without
    *     any, the instance fails with its first attempt
    */
@@ -107,6 +122,10 @@ public final class WorkflowBuilder<S> {
    * {@code settle} and then compensates the earlier steps. The limit also applies while the
    * instance waits for a scheduled retry or has failed.
    *
+   * <p>The step gives up at its first retry after the limit or a cancellation, or at a rejection
+   * whose outcome is unknown. {@link WorkflowClient#retry} does not extend the limit. A changed
+   * limit also applies to running steps.
+   *
    * @param settle an action that is correct whether or not the step has taken effect, and that
    *     prevents a late attempt from taking effect
    */
@@ -124,6 +143,9 @@ public final class WorkflowBuilder<S> {
 
   /**
    * Adds a wait for a signal, which may also arrive earlier. A timeout starts the compensation.
+   *
+   * <p>If {@code merge} throws an exception that is not a rejection, the sender's call fails, or an
+   * early signal is discarded. The instance then waits for a corrected signal.
    *
    * @param merge returns the state with the signal. It must have no side effects and must not
    *     block. It can reject the signal's content as a step does, which starts the compensation
@@ -206,6 +228,10 @@ public final class WorkflowBuilder<S> {
   /**
    * Sets the time for one attempt of any action. The default is 30 seconds, and the maximum one
    * hour.
+   *
+   * <p>A success counts even after the timeout, also if the instance has failed since. A thread
+   * that still blocks 10 seconds after the timeout is interrupted, and its action is not repeated
+   * until the thread returns.
    */
   @CanIgnoreReturnValue
   public WorkflowBuilder<S> stepTimeout(Duration timeout) {
@@ -215,6 +241,9 @@ public final class WorkflowBuilder<S> {
 
   /**
    * Runs the actions of each instance in the lane that its start names. The lanes take turns.
+   *
+   * <p>If a release adds lanes, existing instances use the lane {@code default} from their next
+   * step or scheduled retry. After a rollback, the actions that already wait in a lane run in it.
    *
    * @param limits the limits of each lane that has none of its own
    */

@@ -120,8 +120,20 @@ public final class WorkflowClient<S> {
 
   /**
    * Cancels an instance, which then compensates its finished steps. A running step has its outcome
-   * first, and an instance whose last step succeeds still completes. A failed instance stays failed
-   * if its step may have taken effect and something must be compensated.
+   * first, and an instance whose last step succeeds still completes.
+   *
+   * <p>A cancellation ends a wait or a delay immediately. Between two attempts, or for a failed
+   * instance, it has the first of these results that applies:
+   *
+   * <ol>
+   *   <li>If the step has {@link WorkflowBuilder#giveUpAfter}, that action runs, and the instance
+   *       compensates.
+   *   <li>If no attempt can have taken effect, the instance compensates.
+   *   <li>If neither this step nor an earlier one has a compensation, the instance ends as {@code
+   *       ABANDONED}.
+   *   <li>Otherwise, the step needs its outcome first. Its schedule continues, and a failed
+   *       instance waits until it is retried or resolved.
+   * </ol>
    *
    * @return the status after the request, or empty if no instance has the ID
    */
