@@ -2,6 +2,13 @@ package io.actormesh.state;
 
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StateDatabase.Erasure;
+import io.actormesh.state.consumer.ConsumerErasure;
+import io.actormesh.state.idempotency.IdempotencyWrites;
+import io.actormesh.state.journal.EntityTables;
+import io.actormesh.state.journal.ErasureMarkers;
+import io.actormesh.state.schema.Schema;
+import io.actormesh.state.sql.Database;
+import io.actormesh.state.sql.RowRange;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -10,7 +17,7 @@ import java.util.Optional;
 /**
  * One run of an entity's erasure. Each step is a transaction. If no table has more than {@link
  * RowRange#STEP} rows of the entity, the step deletes them all. Otherwise, it deletes that many,
- * and leaves {@link Tombstones} and a marker. All methods block.
+ * and leaves {@code Tombstones} and a marker. All methods block.
  */
 final class ErasureSteps {
 

@@ -2,6 +2,11 @@ package io.actormesh.state;
 
 import io.actormesh.runtime.keyed.GroupCommit;
 import io.actormesh.runtime.state.EntityFunctions;
+import io.actormesh.state.entity.EventPreparer;
+import io.actormesh.state.entity.FunctionEntity;
+import io.actormesh.state.entity.Reloader;
+import io.actormesh.state.journal.FoldVersions;
+import io.actormesh.state.journal.JournalProbes;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;

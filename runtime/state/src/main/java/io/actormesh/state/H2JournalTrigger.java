@@ -1,6 +1,9 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.state.journal.EventDeletion;
+import io.actormesh.state.row.ConsumerRegistry;
+import io.actormesh.state.sql.Jdbc;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -14,7 +17,7 @@ import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The H2 equivalent of the PostgreSQL triggers in {@link ConsumerSchema}. Databases store the name
+ * The H2 equivalent of the PostgreSQL triggers in {@code ConsumerSchema}. Databases store the name
  * of this class, so it must never change.
  *
  * @hidden

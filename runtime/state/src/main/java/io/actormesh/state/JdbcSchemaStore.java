@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.actormesh.runtime.state.ReminderStore.StoredReminder;
 import io.actormesh.runtime.state.SchemaStore;
+import io.actormesh.state.schema.Schema;
+import io.actormesh.state.sql.Database;
+import io.actormesh.state.sql.Jdbc;
+import io.actormesh.state.sql.SqlErrors;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.actormesh.runtime.events.topic.TopicHost;
 import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.events.topic.TopicStorage;
 import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.state.entity.TopicEntity;
 import org.apache.pekko.actor.typed.Behavior;
 import org.jetbrains.annotations.ApiStatus;
 

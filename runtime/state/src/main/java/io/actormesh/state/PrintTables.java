@@ -3,6 +3,14 @@ package io.actormesh.state;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.SuppressForbidden;
+import io.actormesh.state.membership.ArbiterSchema;
+import io.actormesh.state.row.IdRanges;
+import io.actormesh.state.schema.ConsumerSchema;
+import io.actormesh.state.schema.IdempotencySql;
+import io.actormesh.state.schema.Schema;
+import io.actormesh.state.schema.ViewScripts;
+import io.actormesh.state.sql.Database;
+import io.actormesh.state.sql.SqlTemplate;
 import java.util.List;
 
 /**
@@ -38,7 +46,7 @@ public final class PrintTables {
     }
   }
 
-  static String script(String... args) {
+  public static String script(String... args) {
     Database database =
         Database.named(args.length == 0 ? "" : args[0]).orElseThrow(PrintTables::usage);
     if (args.length == 1) {

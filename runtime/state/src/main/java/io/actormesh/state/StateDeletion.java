@@ -1,6 +1,12 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.state.StateDatabase;
+import io.actormesh.state.connection.Tables;
+import io.actormesh.state.journal.EntityTables;
+import io.actormesh.state.schema.IdempotencySql;
+import io.actormesh.state.schema.Schema;
+import io.actormesh.state.schema.ViewSchema;
+import io.actormesh.state.sql.Jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -4,6 +4,8 @@ import io.actormesh.runtime.events.topic.TopicProtocol;
 import io.actormesh.runtime.events.topic.TopicStorage;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.state.sql.Jdbc;
+import io.actormesh.state.sql.SqlTemplate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -3,6 +3,7 @@ package io.actormesh.state;
 import io.actormesh.runtime.config.DatabaseUrl;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.NearestKey;
+import io.actormesh.state.sql.Database;
 import java.sql.Driver;
 import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;

@@ -1,6 +1,6 @@
 package io.actormesh.state;
 
-import static io.actormesh.state.ConsumerFixture.acknowledgement;
+import static io.actormesh.state.sql.ConsumerFixture.acknowledgement;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +13,13 @@ import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.state.connection.ConsumerTables;
+import io.actormesh.state.schema.ConsumerSchema;
+import io.actormesh.state.schema.Schema;
+import io.actormesh.state.sql.ConsumerFixture;
+import io.actormesh.state.sql.Database;
+import io.actormesh.state.sql.Jdbc;
+import io.actormesh.state.sql.SqlTemplate;
 import io.actormesh.test.database.PostgresDatabase;
 import io.actormesh.test.database.PostgresServer;
 import io.actormesh.test.database.Sql;

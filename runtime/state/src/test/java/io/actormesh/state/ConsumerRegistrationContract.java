@@ -1,6 +1,6 @@
 package io.actormesh.state;
 
-import static io.actormesh.state.ConsumerFixture.insert;
+import static io.actormesh.state.sql.ConsumerFixture.insert;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +11,7 @@ import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.RegisteredConsumer.Phase;
+import io.actormesh.state.sql.ConsumerFixture;
 import io.actormesh.test.database.Sql;
 import java.sql.Connection;
 import java.time.Instant;

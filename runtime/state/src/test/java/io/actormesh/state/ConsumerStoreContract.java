@@ -6,6 +6,7 @@ import io.actormesh.runtime.state.ConsumerRegistration.DerivedTable;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.state.sql.ConsumerFixture;
 import io.actormesh.test.database.Sql;
 import java.sql.SQLException;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import io.actormesh.state.sql.ConsumerFixture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;

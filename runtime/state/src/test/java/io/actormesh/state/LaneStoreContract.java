@@ -28,6 +28,8 @@ import io.actormesh.runtime.state.LaneStore.Totals;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.state.consumer.LaneScans;
+import io.actormesh.state.sql.ConsumerFixture;
 import io.actormesh.throttle.Rate;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -15,16 +15,16 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
  * An event-sourced actor that persists the given events and replies with all of its events. Events
  * that start with {@code #} are tagged.
  */
-final class Notes extends EventSourcedBehavior<Notes.Add, Object, List<Object>> {
+public final class Notes extends EventSourcedBehavior<Notes.Add, Object, List<Object>> {
 
   /**
    * A request to persist events. The future {@code all} fails if the actor stops before it replies.
    */
-  record Add(List<Object> events, CompletableFuture<List<Object>> all) {}
+  public record Add(List<Object> events, CompletableFuture<List<Object>> all) {}
 
   private final List<CompletableFuture<?>> replies = new ArrayList<>();
 
-  Notes(String id) {
+  public Notes(String id) {
     super(PersistenceId.ofUniqueId(id));
   }
 

@@ -1,6 +1,6 @@
 package io.actormesh.state;
 
-import static io.actormesh.state.ConsumerFixture.acknowledgement;
+import static io.actormesh.state.sql.ConsumerFixture.acknowledgement;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +13,10 @@ import io.actormesh.runtime.state.EventPosition;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StateDatabase;
 import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.state.consumer.PendingPages;
+import io.actormesh.state.sql.ConsumerFixture;
+import io.actormesh.state.sql.Jdbc;
+import io.actormesh.state.sql.RowRange;
 import io.actormesh.test.database.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;

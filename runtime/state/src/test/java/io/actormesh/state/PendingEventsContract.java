@@ -1,7 +1,7 @@
 package io.actormesh.state;
 
-import static io.actormesh.state.ConsumerFixture.acknowledgement;
-import static io.actormesh.state.ConsumerFixture.insert;
+import static io.actormesh.state.sql.ConsumerFixture.acknowledgement;
+import static io.actormesh.state.sql.ConsumerFixture.insert;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,6 +17,9 @@ import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoreUnavailableException;
 import io.actormesh.runtime.state.StoredEvent;
 import io.actormesh.runtime.state.WorkflowIndex.Counts;
+import io.actormesh.state.consumer.PendingPages;
+import io.actormesh.state.sql.ConsumerFixture;
+import io.actormesh.state.sql.Jdbc;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.ArrayList;

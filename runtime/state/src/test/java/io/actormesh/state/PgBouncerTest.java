@@ -11,6 +11,7 @@ import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.state.sql.ConsumerFixture;
 import io.actormesh.test.database.DatabasesPage;
 import io.actormesh.test.database.PgBouncer;
 import io.actormesh.test.database.PostgresServer;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.controller.OtherMesh;
 import io.actormesh.runtime.controller.PolicyArchive;
+import io.actormesh.state.connection.Connections;
+import io.actormesh.state.sql.Jdbc;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -10,6 +10,8 @@ import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.PendingKey;
 import io.actormesh.runtime.state.RegisteredConsumer;
 import io.actormesh.runtime.state.StoredEvent;
+import io.actormesh.state.sql.ConsumerFixture;
+import io.actormesh.state.sql.Jdbc;
 import io.actormesh.test.database.PostgresServer;
 import io.actormesh.test.database.Sql;
 import java.sql.Connection;

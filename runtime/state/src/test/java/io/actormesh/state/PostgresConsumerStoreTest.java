@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.state.EventSource;
 import io.actormesh.runtime.state.RegisteredConsumer;
+import io.actormesh.state.sql.ConsumerFixture;
+import io.actormesh.state.sql.Jdbc;
 import io.actormesh.test.database.PostgresDatabase;
 import io.actormesh.test.database.Sql;
 import java.sql.Connection;

@@ -1,5 +1,6 @@
 package io.actormesh.state;
 
+import io.actormesh.state.sql.ViewRedeliveryTest;
 import io.actormesh.test.database.PostgresDatabase;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -11,13 +12,13 @@ class PostgresViewRedeliveryTest extends ViewRedeliveryTest {
   private @Nullable PostgresDatabase database;
 
   @Override
-  String startDatabase() throws Exception {
+  public String startDatabase() throws Exception {
     database = PostgresDatabase.create();
     return database.url();
   }
 
   @Override
-  void stopDatabase() throws Exception {
+  public void stopDatabase() throws Exception {
     if (database != null) {
       database.close();
     }

@@ -1,5 +1,11 @@
 package io.actormesh.state;
 
+import io.actormesh.state.connection.MarkerTable;
+import io.actormesh.state.membership.ArbiterSchema;
+import io.actormesh.state.schema.Schema;
+import io.actormesh.state.schema.ViewSchema;
+import io.actormesh.state.sql.Database;
+import io.actormesh.state.sql.SqlErrors;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;

@@ -45,7 +45,7 @@ class LossySnapshotTest {
   private static final ServiceContract<Buy> SHOP = ServiceContract.of("shop", Buy.class);
 
   @RegisterExtension
-  final CapturedLogs logs = CapturedLogs.of("io.actormesh.state.SnapshotObstacles");
+  final CapturedLogs logs = CapturedLogs.of("io.actormesh.state.journal.SnapshotObstacles");
 
   private final String url =
       "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;CASE_INSENSITIVE_IDENTIFIERS=TRUE";
