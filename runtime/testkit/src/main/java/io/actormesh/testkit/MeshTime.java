@@ -2,7 +2,7 @@ package io.actormesh.testkit;
 
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.node.MeshNode;
-import io.actormesh.runtime.node.StartedNode;
+import io.actormesh.runtime.node.assembly.StartedNode;
 import io.actormesh.runtime.state.ApplicationClock;
 import io.actormesh.runtime.state.ScheduledTask;
 import java.time.Duration;

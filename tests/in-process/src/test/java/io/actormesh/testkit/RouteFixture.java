@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
-import io.actormesh.runtime.node.StartedNode;
+import io.actormesh.runtime.node.assembly.StartedNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

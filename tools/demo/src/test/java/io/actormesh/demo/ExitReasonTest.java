@@ -17,7 +17,7 @@ class ExitReasonTest {
                     "Exception in thread \"main\" io.actormesh.runtime.node.StartException: Node",
                     "  - Failed to bind the HTTP ingress to 127.0.0.1:23998",
                     "  - A port is already in use.",
-                    "\tat io.actormesh.runtime.node.NodeStart.run(NodeStart.java:1)",
+                    "\tat io.actormesh.runtime.node.assembly.NodeStart.run(NodeStart.java:1)",
                     "Caused by: java.net.BindException: Address already in use")))
         .isEqualTo(
             "exit code 1: Failed to bind the HTTP ingress to 127.0.0.1:23998"

@@ -1,6 +1,6 @@
 package io.actormesh.gateway;
 
-import io.actormesh.runtime.node.ManagedNode;
+import io.actormesh.runtime.node.assembly.ManagedNode;
 import java.io.File;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;

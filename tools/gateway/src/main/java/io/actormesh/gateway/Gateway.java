@@ -7,7 +7,7 @@ import io.actormesh.runtime.config.SecretValues;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.StartException;
-import io.actormesh.runtime.node.StartedNode;
+import io.actormesh.runtime.node.assembly.StartedNode;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;

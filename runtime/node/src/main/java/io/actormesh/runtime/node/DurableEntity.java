@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * An event-sourced entity that consists of functions: an empty state, a decision for each command,
@@ -192,7 +193,11 @@ public final class DurableEntity<C, E, S> {
     return behavior(key, false);
   }
 
-  Behavior<C> behavior(String key, boolean hosted) {
+  /**
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public Behavior<C> behavior(String key, boolean hosted) {
     return Storage.BEHAVIORS
         .orElseThrow(
             () ->
@@ -204,12 +209,21 @@ public final class DurableEntity<C, E, S> {
         .narrow();
   }
 
-  ServiceContract<C> contract() {
+  /**
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public ServiceContract<C> contract() {
     return contract;
   }
 
-  /** Rejects an entity of another service whose persistence IDs could equal those of this one. */
-  void requireDistinctIds(DurableEntity<?, ?, ?> other) {
+  /**
+   * Rejects an entity of another service whose persistence IDs could equal those of this one.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public void requireDistinctIds(DurableEntity<?, ?, ?> other) {
     String own = functions.idPrefix();
     String others = other.functions.idPrefix();
     if (!contract.name().equals(other.contract.name())
@@ -226,15 +240,25 @@ public final class DurableEntity<C, E, S> {
     }
   }
 
-  /** Omits the type of the state, whose snapshots a replay of the events can replace. */
-  List<StoredType> withoutSnapshots(List<StoredType> types) {
+  /**
+   * Omits the type of the state, whose snapshots a replay of the events can replace.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public List<StoredType> withoutSnapshots(List<StoredType> types) {
     Class<?> state = functions.stateType();
     String name = WireNames.kebab(state.getSimpleName());
     return types.stream().filter(type -> state == eventType || !type.name().equals(name)).toList();
   }
 
-  /** Returns a placement that also declares the types of the events and the state. */
-  KeyedPlacement storedIn(KeyedPlacement placement) {
+  /**
+   * Returns a placement that also declares the types of the events and the state.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public KeyedPlacement storedIn(KeyedPlacement placement) {
     return placement.storing(
         Stream.of(eventType, functions.stateType())
             .distinct()

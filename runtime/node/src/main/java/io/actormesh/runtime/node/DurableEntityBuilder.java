@@ -21,6 +21,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.japi.function.Function3;
 import org.apache.pekko.pattern.StatusReply;
+import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -182,9 +183,12 @@ public final class DurableEntityBuilder<C, E, S> {
   /**
    * Handles an operation that needs no state. The entity serves other calls until the stage
    * completes.
+   *
+   * @hidden
    */
   @CanIgnoreReturnValue
-  <M extends C, R> DurableEntityBuilder<C, E, S> onStateless(
+  @ApiStatus.Internal
+  public <M extends C, R> DurableEntityBuilder<C, E, S> onStateless(
       Class<M> type, Function<M, ActorRef<R>> replyTo, Function<M, CompletionStage<R>> handler) {
     return add(
         type,

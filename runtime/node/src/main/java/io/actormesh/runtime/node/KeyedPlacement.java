@@ -3,6 +3,7 @@ package io.actormesh.runtime.node;
 import io.actormesh.router.keyed.HeldPartitions;
 import java.util.ArrayList;
 import java.util.List;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The placement of a keyed service, which has one actor (entity) per key. Created by {@link
@@ -44,21 +45,34 @@ public final class KeyedPlacement {
     return new KeyedPlacement(field, List.copyOf(all));
   }
 
-  /** Returns the types that were declared with {@link #storing}. */
-  List<Class<?>> stored() {
+  /**
+   * Returns the types that were declared with {@link #storing}.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public List<Class<?>> stored() {
     return stored;
   }
 
-  /** Returns whether the messages contain the key. If not, callers pass it outside the message. */
-  boolean hasField() {
+  /**
+   * Returns whether the messages contain the key. If not, callers pass it outside the message.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public boolean hasField() {
     return !field.equals(HeldPartitions.NO_FIELD);
   }
 
   /**
    * Returns the name of the message field that contains the key, or {@code
    * HeldPartitions.NO_FIELD}.
+   *
+   * @hidden
    */
-  String field() {
+  @ApiStatus.Internal
+  public String field() {
     return field;
   }
 

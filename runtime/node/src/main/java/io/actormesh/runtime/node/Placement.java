@@ -4,6 +4,7 @@ import io.actormesh.router.keyed.HeldPartitions;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The nodes on which a service runs: {@linkplain #everywhere every node} that hosts it, {@linkplain
@@ -125,11 +126,19 @@ public final class Placement {
     return new Placement(single, weight, Collections.unmodifiableMap(newLabels));
   }
 
-  static Placement everywhereWith(Map<String, String> labels) {
+  /**
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public static Placement everywhereWith(Map<String, String> labels) {
     return new Placement(false, 1, labels);
   }
 
-  static int requireWeight(int weight) {
+  /**
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public static int requireWeight(int weight) {
     if (weight < 0 || weight > MAX_WEIGHT) {
       throw new IllegalArgumentException(
           "weight: " + weight + " (expected: 0 to " + MAX_WEIGHT + ")");
@@ -137,15 +146,27 @@ public final class Placement {
     return weight;
   }
 
-  boolean isSingle() {
+  /**
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public boolean isSingle() {
     return single;
   }
 
-  int weight() {
+  /**
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public int weight() {
     return weight;
   }
 
-  Map<String, String> labels() {
+  /**
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public Map<String, String> labels() {
     return labels;
   }
 

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jetbrains.annotations.ApiStatus;
 
 /** A local view of the mesh's services and their endpoints. Its methods make no remote calls. */
 public final class ServiceDirectory {
@@ -24,7 +25,11 @@ public final class ServiceDirectory {
   private final Registry registry;
   private final EndpointDirectory endpoints;
 
-  ServiceDirectory(Registry registry, EndpointDirectory endpoints) {
+  /**
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public ServiceDirectory(Registry registry, EndpointDirectory endpoints) {
     this.registry = registry;
     this.endpoints = endpoints;
   }
@@ -55,8 +60,13 @@ public final class ServiceDirectory {
     return registry.subscribe(snapshot -> listener.accept(lookup(service)));
   }
 
-  /** Writes the zone, version and labels of each instance on a node. */
-  void writeMetrics(NodeId node, MetricWriter out) {
+  /**
+   * Writes the zone, version and labels of each instance on a node.
+   *
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public void writeMetrics(NodeId node, MetricWriter out) {
     for (NodeEntry entry : registry.snapshot().entry(node).stream().toList()) {
       for (ServiceEntry service : entry.services().values()) {
         service

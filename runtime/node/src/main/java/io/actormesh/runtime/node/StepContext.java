@@ -38,7 +38,11 @@ public final class StepContext implements ServiceClients {
   private final String reason;
   private final int attempt;
 
-  StepContext(
+  /**
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public StepContext(
       ServiceClients clients,
       String id,
       String step,

@@ -72,11 +72,19 @@ public final class Workflow<S> {
     return stateType;
   }
 
-  Duration stepTimeout() {
+  /**
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public Duration stepTimeout() {
     return stepTimeout;
   }
 
-  ServiceContract<Command> contract() {
+  /**
+   * @hidden
+   */
+  @ApiStatus.Internal
+  public ServiceContract<Command> contract() {
     return contract;
   }
 

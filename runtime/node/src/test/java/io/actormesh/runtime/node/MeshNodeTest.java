@@ -19,6 +19,7 @@ import io.actormesh.runtime.node.Greeter.Greet;
 import io.actormesh.runtime.node.Greeter.Greeting;
 import io.actormesh.runtime.node.Greeter.Note;
 import io.actormesh.runtime.node.Greeter.Ponder;
+import io.actormesh.runtime.node.process.ShutdownReasons;
 import io.actormesh.runtime.policy.OperationPolicy;
 import io.actormesh.runtime.policy.ServicePolicy;
 import java.net.URI;

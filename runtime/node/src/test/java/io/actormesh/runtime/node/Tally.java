@@ -6,19 +6,20 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A counter that can run as a keyed or singleton service. */
-final class Tally {
+public final class Tally {
 
-  static final ServiceContract<Command> CONTRACT = ServiceContract.of("tally", Command.class);
+  public static final ServiceContract<Command> CONTRACT =
+      ServiceContract.of("tally", Command.class);
 
-  sealed interface Command {}
+  public sealed interface Command {}
 
-  record Add(String key, ActorRef<Total> replyTo) implements Command {}
+  public record Add(String key, ActorRef<Total> replyTo) implements Command {}
 
-  record Total(int value) {}
+  public record Total(int value) {}
 
   private Tally() {}
 
-  static Behavior<Command> create() {
+  public static Behavior<Command> create() {
     return counting(1);
   }
 

@@ -6,7 +6,7 @@ import io.actormesh.runtime.config.LoadedSettings;
 import io.actormesh.runtime.context.Framework;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
-import io.actormesh.runtime.node.StartedNode;
+import io.actormesh.runtime.node.assembly.StartedNode;
 import io.actormesh.runtime.telemetry.prometheus.MicrometerBridge;
 import io.actormesh.runtime.time.Timers;
 import io.actormesh.spring.MeshNodeCustomizer;

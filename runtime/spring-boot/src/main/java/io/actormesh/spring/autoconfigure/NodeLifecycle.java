@@ -1,7 +1,7 @@
 package io.actormesh.spring.autoconfigure;
 
 import io.actormesh.runtime.node.MeshNode;
-import io.actormesh.runtime.node.StartedNode;
+import io.actormesh.runtime.node.assembly.StartedNode;
 import io.actormesh.runtime.time.Threads;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;

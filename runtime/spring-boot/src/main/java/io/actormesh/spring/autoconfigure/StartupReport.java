@@ -3,7 +3,7 @@ package io.actormesh.spring.autoconfigure;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.config.StateSettings;
-import io.actormesh.runtime.node.ManagedNode;
+import io.actormesh.runtime.node.assembly.ManagedNode;
 import io.actormesh.spring.settings.ApplicationDatabase;
 import java.util.List;
 import java.util.Optional;

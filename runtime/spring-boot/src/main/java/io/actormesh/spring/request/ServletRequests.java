@@ -1,6 +1,6 @@
 package io.actormesh.spring.request;
 
-import io.actormesh.runtime.node.ManagedNode;
+import io.actormesh.runtime.node.assembly.ManagedNode;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.context.Framework;
 import io.actormesh.runtime.context.OutsideRequest;
 import io.actormesh.runtime.context.RequestOrigin;
-import io.actormesh.runtime.node.ManagedNode;
+import io.actormesh.runtime.node.assembly.ManagedNode;
 import io.actormesh.runtime.tracing.Tracing;
 import java.security.Principal;
 import java.util.OptionalInt;

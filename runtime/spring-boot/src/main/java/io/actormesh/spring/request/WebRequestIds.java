@@ -3,7 +3,7 @@ package io.actormesh.spring.request;
 import static java.util.Objects.requireNonNullElse;
 
 import io.actormesh.runtime.call.TraceContext;
-import io.actormesh.runtime.node.ManagedNode;
+import io.actormesh.runtime.node.assembly.ManagedNode;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;

@@ -2,8 +2,8 @@ package io.actormesh.spring.testing;
 
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.node.MeshNode;
-import io.actormesh.runtime.node.SharedSchema;
-import io.actormesh.runtime.node.StartedNode;
+import io.actormesh.runtime.node.assembly.SharedSchema;
+import io.actormesh.runtime.node.assembly.StartedNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

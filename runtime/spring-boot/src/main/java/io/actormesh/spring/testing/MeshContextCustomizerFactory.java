@@ -2,7 +2,7 @@ package io.actormesh.spring.testing;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.actormesh.runtime.node.StartedNode;
+import io.actormesh.runtime.node.assembly.StartedNode;
 import java.util.List;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;

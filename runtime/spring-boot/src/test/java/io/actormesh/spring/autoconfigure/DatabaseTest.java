@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.node.MeshNode;
-import io.actormesh.runtime.node.StartedNode;
+import io.actormesh.runtime.node.assembly.StartedNode;
 import io.actormesh.spring.MeshNodeCustomizer;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.node.MeshNode;
-import io.actormesh.runtime.node.StartedNode;
+import io.actormesh.runtime.node.assembly.StartedNode;
 import io.actormesh.spring.MeshNodeCustomizer;
 import io.actormesh.testkit.MeshCluster;
 import java.net.URI;
