@@ -3,7 +3,7 @@ package io.actormesh.manual;
 import io.actormesh.runtime.contract.ServiceContract;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** The contract of docs/how-to/entities.md#persistence. */
+/** The contract of docs/how-to/entities.md. */
 public final class Counter {
   public sealed interface Command {}
 

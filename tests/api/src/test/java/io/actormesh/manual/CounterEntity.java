@@ -10,7 +10,7 @@ import io.actormesh.manual.Counter.Count;
 import io.actormesh.manual.Counter.Get;
 import io.actormesh.runtime.node.DurableEntity;
 
-/** The entity of docs/how-to/entities.md#persistence. */
+/** The entity of docs/how-to/entities.md. */
 public final class CounterEntity {
   public static final DurableEntity<Command, Added, Count> ENTITY =
       DurableEntity.builder(Counter.CONTRACT, Added.class, Count.class)

@@ -1,10 +1,5 @@
 package io.actormesh.manual;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.actormesh.manual.Counter.Add;
-import io.actormesh.manual.Counter.Added;
-import io.actormesh.manual.Counter.Count;
 import io.actormesh.manual.PersistenceSnippets.Cart.Command;
 import io.actormesh.manual.PersistenceSnippets.Cart.Contents;
 import io.actormesh.manual.PersistenceSnippets.Cart.Event;
@@ -15,13 +10,12 @@ import io.actormesh.runtime.node.Placement;
 import io.actormesh.testkit.StoredSchema;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
-/** The code of docs/how-to/entities.md#persistence and docs/how-to/manage-entities.md#changing-stored-types. */
+/** The code of docs/how-to/entities.md and docs/how-to/manage-entities.md. */
 final class PersistenceSnippets {
 
   private PersistenceSnippets() {}
@@ -63,18 +57,6 @@ final class PersistenceSnippets {
     public EventHandler<Contents, Event> eventHandler() {
       return (state, event) -> state;
     }
-  }
-
-  static void startCounter() {
-    MeshNode.builder().host(CounterEntity.ENTITY, Placement.keyed("id")).start();
-  }
-
-  static void testCounter() {
-    var result =
-        CounterEntity.ENTITY.apply(
-            new Count(2), new Add("a", 3, TestInbox.<Count>create().getRef()));
-    assertThat(result.events()).containsExactly(new Added(3));
-    assertThat(result.reply()).contains(new Count(5));
   }
 
   static MeshNode start() {

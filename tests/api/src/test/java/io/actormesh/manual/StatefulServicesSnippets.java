@@ -8,7 +8,7 @@ import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.stream.javadsl.Source;
 
-/** The journal query of docs/how-to/entities.md#persistence. */
+/** The journal query of docs/how-to/entities.md#queries-and-projections. */
 final class StatefulServicesSnippets {
 
   private StatefulServicesSnippets() {}

@@ -58,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * 256 paths fail, a path counts as failing until it has succeeded.
  *
  * <p>A failed request is retried on another address if it was not sent, or if its method is
- * idempotent (GET, HEAD, OPTIONS, PUT or DELETE). Canceling the future aborts the request.
+ * idempotent (GET, HEAD, OPTIONS, TRACE, PUT or DELETE). Canceling the future aborts the request.
  */
 public final class ExternalClient {
 

@@ -111,14 +111,15 @@ class EventConsumersGuideTest {
   @Test
   void pageQuotesCompiledCode() throws IOException {
     String page = Files.readString(Path.of("../../docs/how-to/event-consumers.md"));
+    String text = page.substring(0, page.indexOf("## Forwarding events to Kafka"));
     String source =
         Files.readString(
             ModuleFiles.path(
                 "src/test/java/io/actormesh/durable/consumers/EventConsumersGuideTest.java"));
 
-    assertThat(Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(page).results())
+    assertThat(Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(text).results())
         .map(block -> block.group(1).replaceAll("\\s", ""))
-        .hasSize(3)
+        .hasSize(2)
         .allMatch(source.replaceAll("\\s", "")::contains);
   }
 }

@@ -133,7 +133,7 @@ class IdempotencyKeysPageTest {
                 "src/test/java/io/actormesh/durable/idempotency/IdempotencyKeysPageTest.java"));
 
     assertThat(Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(page).results())
-        .hasSize(3)
+        .hasSize(2)
         .allSatisfy(block -> assertThat(source).containsIgnoringWhitespaces(block.group(1)));
   }
 }

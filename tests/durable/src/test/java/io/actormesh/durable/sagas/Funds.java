@@ -13,7 +13,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.pattern.StatusReply;
 
-/** The account of the transfers in docs/how-to/sagas.md. It starts with 100 cents. */
+/** The account of the transfers in docs/how-to/redeliveries.md. It starts with 100 cents. */
 final class Funds {
   static final ServiceContract<Command> CONTRACT =
       ServiceContract.builder("funds", Command.class)

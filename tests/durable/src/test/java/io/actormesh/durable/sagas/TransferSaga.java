@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 
-/** The handler of docs/how-to/sagas.md that gives up. */
+/** The handler of docs/how-to/redeliveries.md that gives up. */
 record TransferSaga(Event<Sent> event, ServiceClient<Funds.Command> accounts) {
   private static final CompletionStage<Done> DONE = completedFuture(Done.done());
 

@@ -114,6 +114,7 @@ class KafkaGuideTest {
   @Test
   void pageQuotesCompiledCode() throws IOException {
     String page = Files.readString(Path.of("../../docs/how-to/event-consumers.md"));
+    String section = page.substring(page.indexOf("## Forwarding events to Kafka"));
     StringBuilder sources = new StringBuilder();
     for (String name : List.of("Accounts", "ForwarderSetup", "KafkaForwarder", "KafkaReader")) {
       sources.append(
@@ -122,8 +123,8 @@ class KafkaGuideTest {
                   "src/test/java/io/actormesh/durable/consumers/kafka", name + ".java")));
     }
 
-    assertThat(Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(page).results())
-        .hasSize(6)
+    assertThat(Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(section).results())
+        .hasSize(1)
         .allSatisfy(
             block -> assertThat(sources.toString()).containsIgnoringWhitespaces(block.group(1)));
   }
