@@ -25,6 +25,10 @@
       <artifactId>actormesh-contract</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-platform</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-cluster-typed_${scala.binary.version}</artifactId>
     </dependency>

@@ -16,6 +16,7 @@
 
   <modules>
     <module>contract</module>
+    <module>platform</module>
     <module>codec</module>
     <module>link</module>
     <module>telemetry</module>

@@ -36,6 +36,10 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-platform</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-api</artifactId>
       <optional>true</optional>

@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-platform</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
       <artifactId>actormesh-cluster-membership</artifactId>
     </dependency>
     <dependency>

@@ -23,7 +23,7 @@
   <dependencies>
     <dependency>
       <groupId>io.actormesh</groupId>
-      <artifactId>actormesh-contract</artifactId>
+      <artifactId>actormesh-platform</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

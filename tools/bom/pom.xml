@@ -62,6 +62,11 @@
       </dependency>
       <dependency>
         <groupId>io.actormesh</groupId>
+        <artifactId>actormesh-platform</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.actormesh</groupId>
         <artifactId>actormesh-codec</artifactId>
         <version>${project.version}</version>
       </dependency>

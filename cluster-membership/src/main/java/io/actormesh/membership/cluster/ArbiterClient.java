@@ -9,7 +9,7 @@ import io.actormesh.membership.arbiter.ArbiterStatus;
 import io.actormesh.membership.arbiter.ArbiterStore;
 import io.actormesh.membership.lease.MajorityLease;
 import io.actormesh.membership.lease.Quorum;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Threads;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.membership.lease.LeaseEnvironment;
 import io.actormesh.membership.lease.LeaseHeartbeat;
 import io.actormesh.membership.lease.MajorityLease;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.membership.registry.PeerActor;
 import io.actormesh.membership.registry.PeerActors;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.actormesh.membership.cluster;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.formation.known.DirectoryLock;
 import io.actormesh.membership.lease.MajorityLease;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import io.actormesh.membership.lease.LeaseHeartbeat;
 import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.lease.MajorityLease;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.membership.quorum.Majority;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;

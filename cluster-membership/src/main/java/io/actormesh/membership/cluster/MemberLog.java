@@ -2,7 +2,7 @@ package io.actormesh.membership.cluster;
 
 import io.actormesh.membership.Member;
 import io.actormesh.membership.MembershipView;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.util.Locale;
 import java.util.Optional;
 

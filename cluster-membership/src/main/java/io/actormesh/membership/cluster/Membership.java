@@ -27,7 +27,7 @@ import io.actormesh.membership.formation.recovery.Recovery;
 import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.lease.MajorityLease;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.membership.publication.Published;
 import io.actormesh.membership.quorum.Majority;
 import io.actormesh.membership.registry.ReplicatedRegistry;

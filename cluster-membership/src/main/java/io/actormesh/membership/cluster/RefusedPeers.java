@@ -1,7 +1,7 @@
 package io.actormesh.membership.cluster;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.actormesh.membership.consul;
 import static scala.jdk.javaapi.OptionConverters.toScala;
 
 import io.actormesh.membership.consul.ConsulException.Kind;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;

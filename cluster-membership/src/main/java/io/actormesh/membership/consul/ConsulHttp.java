@@ -1,9 +1,9 @@
 package io.actormesh.membership.consul;
 
-import io.actormesh.membership.http.TimedExchange;
-import io.actormesh.membership.secrets.CredentialFile;
-import io.actormesh.membership.secrets.CredentialFileException;
-import io.actormesh.membership.secrets.ReloadingFile;
+import io.actormesh.runtime.exchange.TimedExchange;
+import io.actormesh.runtime.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFileException;
+import io.actormesh.runtime.secrets.ReloadingFile;
 import io.actormesh.membership.tls.ReloadingHttpClient;
 import java.net.URI;
 import java.net.http.HttpClient;

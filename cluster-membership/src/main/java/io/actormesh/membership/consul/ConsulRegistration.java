@@ -2,7 +2,7 @@ package io.actormesh.membership.consul;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.consul.ConsulException.Kind;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -9,7 +9,7 @@ import io.actormesh.membership.database.Announcement.Stage;
 import io.actormesh.membership.database.AnnouncementStore.Entry;
 import io.actormesh.membership.database.FoundingRule.Decision;
 import io.actormesh.membership.lease.MajorityLease;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Threads;
 import java.util.List;
 import java.util.Optional;

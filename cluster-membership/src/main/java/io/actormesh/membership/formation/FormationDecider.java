@@ -22,7 +22,7 @@ import io.actormesh.membership.formation.settings.FormationSettings;
 import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.lease.Quorum;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.membership.quorum.Majority;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.formation.rule.Obstacle;
 import io.actormesh.membership.formation.rule.ProbeResult;
 import io.actormesh.membership.formation.settings.HostPort;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.ArrayList;

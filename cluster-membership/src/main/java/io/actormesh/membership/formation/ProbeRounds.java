@@ -9,7 +9,7 @@ import io.actormesh.membership.formation.rule.FormationCandidates;
 import io.actormesh.membership.formation.rule.Presence;
 import io.actormesh.membership.formation.rule.ProbeResult;
 import io.actormesh.membership.formation.rule.ProbeResult.NodeStatus;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.membership.roster.Roster;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;

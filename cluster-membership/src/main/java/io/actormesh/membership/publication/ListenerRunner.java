@@ -1,7 +1,7 @@
 package io.actormesh.membership.publication;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.util.function.Consumer;
 
 /** Invokes a listener sequentially with each newer value, and logs the listener's exceptions. */

@@ -2,7 +2,7 @@ package io.actormesh.membership.registry;
 
 import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.NodeEntry;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.serialization.Serialization;

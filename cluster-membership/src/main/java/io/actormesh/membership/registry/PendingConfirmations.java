@@ -2,7 +2,7 @@ package io.actormesh.membership.registry;
 
 import io.actormesh.membership.EntryConfirmation;
 import io.actormesh.membership.NodeId;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.actormesh.membership.registry;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.NodeId;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.membership.pekko.MeshReplicator;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.actormesh.membership.tls;
 
-import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFile;
 import io.actormesh.membership.tls.TlsFileException.Part;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.actormesh.membership.tls;
 
-import io.actormesh.membership.secrets.CredentialFile;
-import io.actormesh.membership.secrets.CredentialFileException;
+import io.actormesh.runtime.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFileException;
 import io.actormesh.runtime.util.Sha256;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

@@ -1,6 +1,6 @@
 package io.actormesh.membership.tls;
 
-import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFile;
 import java.nio.file.Path;
 
 /**

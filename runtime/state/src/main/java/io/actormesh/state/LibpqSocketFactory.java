@@ -1,6 +1,6 @@
 package io.actormesh.state;
 
-import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFile;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.TlsFileException;

@@ -215,7 +215,7 @@ public final class CapturedLogs
   /** Uses reflection because the module of {@code NonBlockingLogger} depends on this module. */
   private static void flushNonBlockingLogger() {
     try {
-      Class.forName("io.actormesh.membership.logging.NonBlockingLogger")
+      Class.forName("io.actormesh.runtime.logging.NonBlockingLogger")
           .getMethod("flush", Duration.class)
           .invoke(null, TIMEOUT);
     } catch (ClassNotFoundException e) {

@@ -3,7 +3,7 @@ package io.actormesh.membership.formation.arbiter;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.database.DatabaseMatch;
 import io.actormesh.membership.database.DatabaseReport;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,7 +2,7 @@ package io.actormesh.membership.formation.join;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.actormesh.membership.formation.settings.HostPort;
-import io.actormesh.membership.logging.Untraced;
+import io.actormesh.runtime.logging.Untraced;
 import io.actormesh.runtime.time.Timers;
 import java.io.IOException;
 import java.io.UncheckedIOException;

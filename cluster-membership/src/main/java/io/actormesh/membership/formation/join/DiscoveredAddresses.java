@@ -2,7 +2,7 @@ package io.actormesh.membership.formation.join;
 
 import io.actormesh.membership.formation.settings.DiscoveredNodes;
 import io.actormesh.membership.formation.settings.HostPort;
-import io.actormesh.membership.logging.Untraced;
+import io.actormesh.runtime.logging.Untraced;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Comparator;

@@ -11,7 +11,7 @@ import io.actormesh.membership.formation.settings.FormationMethod;
 import io.actormesh.membership.formation.settings.FormationSettings;
 import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.membership.formation.settings.ListedNodes;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

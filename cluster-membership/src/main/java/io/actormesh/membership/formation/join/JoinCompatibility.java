@@ -3,7 +3,7 @@ package io.actormesh.membership.formation.join;
 import io.actormesh.membership.formation.CompatibilityExchange;
 import io.actormesh.membership.formation.FormationDecider;
 import io.actormesh.membership.formation.rule.SystemNameCheck;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;

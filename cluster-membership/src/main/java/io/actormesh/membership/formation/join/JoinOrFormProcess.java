@@ -3,7 +3,7 @@ package io.actormesh.membership.formation.join;
 import io.actormesh.membership.formation.FormationDecider;
 import io.actormesh.membership.formation.rule.FormationCandidates;
 import io.actormesh.membership.formation.rule.FormationRule.Verdict;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

@@ -14,7 +14,7 @@ import io.actormesh.membership.formation.settings.FormationSettings;
 import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.membership.formation.settings.ListedNodes;
 import io.actormesh.membership.formation.settings.SelfFormation;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.membership.publication.Published;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;

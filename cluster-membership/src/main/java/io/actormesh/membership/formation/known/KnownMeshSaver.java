@@ -1,7 +1,7 @@
 package io.actormesh.membership.formation.known;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Threads;
 import io.actormesh.runtime.time.Timers;
 import java.io.IOException;

@@ -15,7 +15,7 @@ import io.actormesh.membership.formation.rule.Presence;
 import io.actormesh.membership.formation.rule.ProbeResult;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.membership.lease.Quorum;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.membership.quorum.Majority;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.formation.rule.Obstacle;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.membership.roster.Roster;
 import io.actormesh.membership.roster.Roster.Change;
 import io.actormesh.membership.roster.Roster.Role;

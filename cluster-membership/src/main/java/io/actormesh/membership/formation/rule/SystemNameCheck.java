@@ -3,7 +3,7 @@ package io.actormesh.membership.formation.rule;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.formation.rule.ProbeResult.NodeStatus;
 import io.actormesh.membership.formation.settings.HostPort;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.admin;
 
-import io.actormesh.membership.secrets.CredentialFile;
-import io.actormesh.membership.secrets.CredentialFileException;
-import io.actormesh.membership.secrets.ReloadingFile;
+import io.actormesh.runtime.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFileException;
+import io.actormesh.runtime.secrets.ReloadingFile;
 import io.actormesh.membership.tls.SecretSource;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.failure.FailureCode;

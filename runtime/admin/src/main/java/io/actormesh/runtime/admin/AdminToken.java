@@ -1,7 +1,7 @@
 package io.actormesh.runtime.admin;
 
-import io.actormesh.membership.secrets.CredentialFile;
-import io.actormesh.membership.secrets.CredentialFileException;
+import io.actormesh.runtime.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFileException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.context;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.MeshCaller;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.health;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import io.actormesh.runtime.host.dispatch.RunningHandler;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.health;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.host;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.router.LocalInstance;
 import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.OverloadPropagation;

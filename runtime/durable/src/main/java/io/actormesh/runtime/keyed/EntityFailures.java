@@ -2,7 +2,7 @@ package io.actormesh.runtime.keyed;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.host.actor.RestartBackoff;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.refusal.RefusalMessages;

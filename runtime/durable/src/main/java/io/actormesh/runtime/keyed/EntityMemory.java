@@ -1,7 +1,7 @@
 package io.actormesh.runtime.keyed;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.health.HeapPressure;
 import io.actormesh.runtime.telemetry.MetricWriter;

@@ -2,7 +2,7 @@ package io.actormesh.runtime.keyed;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.config.KeyedSettings;
 import io.actormesh.runtime.contract.ServiceContract;

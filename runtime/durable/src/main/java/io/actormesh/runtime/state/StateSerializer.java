@@ -1,6 +1,6 @@
 package io.actormesh.runtime.state;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.stored.StoredCodec;
 import io.actormesh.runtime.codec.value.Drift;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.external;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.policy.ServicePolicy;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.external;
 
 import io.actormesh.membership.MembershipException;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.client.ExternalDestination;
 import io.actormesh.runtime.config.ExternalSettings;
 import io.actormesh.runtime.failure.StageFailures;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.external;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.EndpointId;
 import io.actormesh.router.EndpointState;

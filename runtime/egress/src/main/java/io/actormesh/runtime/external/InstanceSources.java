@@ -7,7 +7,7 @@ import io.actormesh.membership.consul.ConsulWatch;
 import io.actormesh.membership.formation.settings.DiscoveredNodes;
 import io.actormesh.membership.formation.settings.HostPort;
 import io.actormesh.membership.kubernetes.EndpointSlices;
-import io.actormesh.membership.logging.Untraced;
+import io.actormesh.runtime.logging.Untraced;
 import io.actormesh.runtime.config.ExternalSettings;
 import java.net.InetAddress;
 import java.time.Duration;

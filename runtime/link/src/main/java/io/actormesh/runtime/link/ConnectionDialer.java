@@ -1,6 +1,6 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.membership.logging.Untraced;
+import io.actormesh.runtime.logging.Untraced;
 import io.actormesh.runtime.link.frame.CloseReason;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.link.frame.CloseReason;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.call.Ticker;
 import java.util.concurrent.ScheduledThreadPoolExecutor;

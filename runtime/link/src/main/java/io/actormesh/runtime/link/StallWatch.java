@@ -2,7 +2,7 @@ package io.actormesh.runtime.link;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.link.Sampler.Next;
 import java.util.List;

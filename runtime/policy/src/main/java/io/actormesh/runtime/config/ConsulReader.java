@@ -1,7 +1,7 @@
 package io.actormesh.runtime.config;
 
 import io.actormesh.membership.consul.ConsulSettings;
-import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFile;
 import io.actormesh.membership.tls.ClientFiles;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.config;
 
-import io.actormesh.membership.secrets.CredentialFile;
-import io.actormesh.membership.secrets.CredentialFileException;
+import io.actormesh.runtime.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFileException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.config;
 
-import io.actormesh.membership.secrets.CredentialFile;
-import io.actormesh.membership.secrets.CredentialFileException;
-import io.actormesh.membership.secrets.ReloadingFile;
+import io.actormesh.runtime.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFileException;
+import io.actormesh.runtime.secrets.ReloadingFile;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.actormesh.runtime.config;
 import static java.util.Map.Entry.comparingByValue;
 
 import com.typesafe.config.Config;
-import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFile;
 import io.actormesh.runtime.memory.DefaultLimits;
 import java.nio.file.Files;
 import java.nio.file.Path;

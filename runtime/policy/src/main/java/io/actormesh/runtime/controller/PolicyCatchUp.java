@@ -1,6 +1,6 @@
 package io.actormesh.runtime.controller;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

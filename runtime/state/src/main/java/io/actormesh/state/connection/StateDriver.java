@@ -1,9 +1,9 @@
 package io.actormesh.state.connection;
 
-import io.actormesh.membership.logging.Untraced;
-import io.actormesh.membership.secrets.CredentialFile;
-import io.actormesh.membership.secrets.CredentialFileException;
-import io.actormesh.membership.secrets.ReloadingFile;
+import io.actormesh.runtime.logging.Untraced;
+import io.actormesh.runtime.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFileException;
+import io.actormesh.runtime.secrets.ReloadingFile;
 import io.actormesh.runtime.config.DatabaseUrl;
 import io.actormesh.state.sql.Database;
 import java.nio.file.Path;

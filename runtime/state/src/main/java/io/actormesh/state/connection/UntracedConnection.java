@@ -1,6 +1,6 @@
 package io.actormesh.state.connection;
 
-import io.actormesh.membership.logging.Untraced;
+import io.actormesh.runtime.logging.Untraced;
 import io.actormesh.runtime.tracing.TracingAgent;
 import io.actormesh.state.sql.Proxies;
 import java.lang.reflect.Method;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.tracing;
 
-import io.actormesh.membership.logging.Untraced;
+import io.actormesh.runtime.logging.Untraced;
 import io.actormesh.runtime.telemetry.BatchWorker;
 import io.actormesh.runtime.telemetry.OutputStats;
 import io.opentelemetry.api.common.Attributes;

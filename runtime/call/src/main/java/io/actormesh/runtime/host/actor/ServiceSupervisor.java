@@ -1,6 +1,6 @@
 package io.actormesh.runtime.host.actor;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.RunToken;
 import io.actormesh.runtime.host.instance.ServiceContext;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.host.dispatch;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.policy.ServicePolicy;
 import java.util.Optional;
 import java.util.concurrent.Executor;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.host.instance;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.time.LogThrottle;
 import java.time.Duration;

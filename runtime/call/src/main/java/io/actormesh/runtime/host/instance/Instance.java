@@ -1,6 +1,6 @@
 package io.actormesh.runtime.host.instance;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.router.LocalInstance;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.host.dispatch.BlockingPool;

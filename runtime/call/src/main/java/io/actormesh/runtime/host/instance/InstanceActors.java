@@ -1,6 +1,6 @@
 package io.actormesh.runtime.host.instance;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.host.dispatch.BlockingPool;
 import io.actormesh.runtime.host.dispatch.RunningHandler;
 import io.actormesh.runtime.host.refusal.RefusalMessages;

@@ -14,7 +14,7 @@ import io.actormesh.membership.ServiceEntry;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.formation.LinkPortCheck;
 import io.actormesh.membership.lease.MajorityLease;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.client.Clients;
 import io.actormesh.runtime.config.KeyedSettings;

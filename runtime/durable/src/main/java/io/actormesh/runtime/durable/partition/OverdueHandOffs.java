@@ -3,7 +3,7 @@ package io.actormesh.runtime.durable.partition;
 import static java.util.stream.Collectors.joining;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.events.topic;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.events.topic.TopicProtocol.Subscribe;
 import io.actormesh.runtime.state.ConsumerRegistration;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.events.topic;
 
 import io.actormesh.membership.ServiceInstance;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Bookkeeping;
 import io.actormesh.runtime.client.ServiceClient;

@@ -2,7 +2,7 @@ package io.actormesh.runtime.external.http;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.membership.logging.Untraced;
+import io.actormesh.runtime.logging.Untraced;
 import io.actormesh.runtime.external.http.UpstreamFailure.Kind;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.PooledByteBufAllocator;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.ingress.auth;
 
-import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFile;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.ingress.auth.ApiKeyTable.Entry;
 import java.io.IOException;

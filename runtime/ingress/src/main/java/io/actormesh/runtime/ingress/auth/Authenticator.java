@@ -2,8 +2,8 @@ package io.actormesh.runtime.ingress.auth;
 
 import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.util.JSONObjectUtils;
-import io.actormesh.membership.secrets.CredentialFile;
-import io.actormesh.membership.secrets.CredentialFileException;
+import io.actormesh.runtime.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFileException;
 import io.actormesh.membership.tls.CredentialFiles;
 import io.actormesh.membership.tls.Credentials;
 import io.actormesh.membership.tls.TlsFileException;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.auth;
 
-import io.actormesh.membership.secrets.CredentialFile;
-import io.actormesh.membership.secrets.CredentialFileException;
+import io.actormesh.runtime.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.ingress.request;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.json.JsonMessages;
 import io.actormesh.runtime.failure.FailureCode;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.ingress.request;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.codec.json.BoundComponents;
 import io.actormesh.runtime.contract.Operation;

@@ -2,7 +2,7 @@ package io.actormesh.runtime.ingress.server;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.failure.StageFailures;
 import io.actormesh.runtime.ingress.HttpCaller;

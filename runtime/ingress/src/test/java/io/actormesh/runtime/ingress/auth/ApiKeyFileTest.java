@@ -3,7 +3,7 @@ package io.actormesh.runtime.ingress.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.actormesh.membership.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

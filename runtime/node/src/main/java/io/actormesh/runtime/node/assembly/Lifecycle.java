@@ -2,7 +2,7 @@ package io.actormesh.runtime.node.assembly;
 
 import io.actormesh.membership.database.DatabaseClient;
 import io.actormesh.membership.formation.rule.JoinFailedException;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.node.parts.ConsulRegistrations;
 import io.actormesh.runtime.node.parts.FeatureHooks;
 import io.actormesh.runtime.node.parts.NodeParts;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.actormesh.membership.MemberStatus;
 import io.actormesh.membership.MembershipView;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Timers;
 import io.actormesh.throttle.Rate;
 import io.actormesh.throttle.quota.QuotaNode;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.node.hosting;
 
 import io.actormesh.membership.Registry;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.health.HealthThreads;
 import io.actormesh.runtime.health.ServicesHealth;
 import io.actormesh.runtime.host.Host;

@@ -2,7 +2,7 @@ package io.actormesh.runtime.node.hosting;
 
 import io.actormesh.membership.Registry;
 import io.actormesh.membership.RegistrySnapshot;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.node.plan.Hosting;
 import java.util.List;
 import java.util.Optional;

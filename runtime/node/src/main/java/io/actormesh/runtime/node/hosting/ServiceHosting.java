@@ -3,7 +3,7 @@ package io.actormesh.runtime.node.hosting;
 import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.Registry;
 import io.actormesh.membership.RegistrySnapshot;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.durable.NodeDeduplication;
 import io.actormesh.runtime.host.Host;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.node.hosting;
 
 import io.actormesh.membership.Subscription;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.node.plan.Hosting;
 import io.actormesh.runtime.policy.ServicePolicy.Restart;
 import io.actormesh.runtime.time.ExponentialBackoff;

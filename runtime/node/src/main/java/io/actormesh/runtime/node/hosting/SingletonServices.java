@@ -4,7 +4,7 @@ import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.lease.MajorityLease;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.runtime.host.Host;
 import io.actormesh.runtime.node.ServiceClients;

@@ -3,7 +3,7 @@ package io.actormesh.runtime.node.network;
 import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.runtime.link.LinkPeer;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.node.network;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.membership.tls.PeerIdentity;
 import io.actormesh.runtime.link.LinkPeer;
 import io.actormesh.runtime.link.LinkState;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.node.network;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.resilience.EjectionCause;
 import io.actormesh.router.resilience.EjectionListener;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.node.process;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.health.HandlerDescriptions;
 import io.actormesh.runtime.host.dispatch.HandlerWatchdog;
 import io.actormesh.runtime.host.dispatch.RunningHandler;

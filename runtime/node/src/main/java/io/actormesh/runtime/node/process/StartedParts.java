@@ -1,6 +1,6 @@
 package io.actormesh.runtime.node.process;
 
-import io.actormesh.membership.logging.NonBlockingLogger;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.node.system;
 
 import com.typesafe.config.Config;
-import io.actormesh.membership.logging.Untraced;
+import io.actormesh.runtime.logging.Untraced;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.dispatch.Dispatcher;
 import org.apache.pekko.dispatch.DispatcherPrerequisites;

@@ -1,4 +1,4 @@
-package io.actormesh.membership.logging;
+package io.actormesh.runtime.logging;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleProxies;

@@ -1,4 +1,4 @@
-package io.actormesh.membership.secrets;
+package io.actormesh.runtime.secrets;
 
 import java.io.IOException;
 

@@ -1,6 +1,6 @@
-package io.actormesh.membership.http;
+package io.actormesh.runtime.exchange;
 
-import io.actormesh.membership.logging.Untraced;
+import io.actormesh.runtime.logging.Untraced;
 import io.actormesh.runtime.time.Timers;
 import java.net.http.HttpResponse;
 import java.time.Duration;

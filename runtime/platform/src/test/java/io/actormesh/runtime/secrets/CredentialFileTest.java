@@ -1,4 +1,4 @@
-package io.actormesh.membership.secrets;
+package io.actormesh.runtime.secrets;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,7 +1,7 @@
-/** The HTTP client code that the Consul and Kubernetes clients share. */
+/** The rules for all files that contain tokens, passwords or keys. */
 @ApiStatus.Internal
 @NullMarked
-package io.actormesh.membership.http;
+package io.actormesh.runtime.secrets;
 
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

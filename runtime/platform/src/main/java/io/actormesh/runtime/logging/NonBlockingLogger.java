@@ -1,4 +1,4 @@
-package io.actormesh.membership.logging;
+package io.actormesh.runtime.logging;
 
 import io.actormesh.runtime.time.Threads;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 /** Logging that does not wait for an appender, and I/O that tracing agents do not record. */
 @ApiStatus.Internal
 @NullMarked
-package io.actormesh.membership.logging;
+package io.actormesh.runtime.logging;
 
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/** The rules for all files that contain tokens, passwords or keys. */
-@ApiStatus.Internal
-@NullMarked
-package io.actormesh.membership.secrets;
-
-import org.jetbrains.annotations.ApiStatus;
-import org.jspecify.annotations.NullMarked;
