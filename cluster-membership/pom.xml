@@ -29,6 +29,10 @@
       <artifactId>actormesh-platform</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-tls</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-cluster-typed_${scala.binary.version}</artifactId>
     </dependency>

@@ -17,6 +17,7 @@
   <modules>
     <module>contract</module>
     <module>platform</module>
+    <module>tls</module>
     <module>codec</module>
     <module>link</module>
     <module>telemetry</module>

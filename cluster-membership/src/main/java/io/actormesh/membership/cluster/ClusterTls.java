@@ -1,14 +1,14 @@
 package io.actormesh.membership.cluster;
 
 import io.actormesh.membership.MembershipException;
-import io.actormesh.membership.tls.CertificateNames;
-import io.actormesh.membership.tls.Credentials;
-import io.actormesh.membership.tls.NodeIdentities;
-import io.actormesh.membership.tls.PeerIdentity;
-import io.actormesh.membership.tls.PeerTrust;
-import io.actormesh.membership.tls.ReloadingCredentials;
-import io.actormesh.membership.tls.SecretSource;
-import io.actormesh.membership.tls.TlsFileException;
+import io.actormesh.runtime.tls.CertificateNames;
+import io.actormesh.runtime.tls.Credentials;
+import io.actormesh.runtime.tls.NodeIdentities;
+import io.actormesh.runtime.tls.PeerIdentity;
+import io.actormesh.runtime.tls.PeerTrust;
+import io.actormesh.runtime.tls.ReloadingCredentials;
+import io.actormesh.runtime.tls.SecretSource;
+import io.actormesh.runtime.tls.TlsFileException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.function.Function;

@@ -1,8 +1,8 @@
 package io.actormesh.membership.cluster;
 
 import com.typesafe.config.Config;
-import io.actormesh.membership.tls.Credentials;
-import io.actormesh.membership.tls.PeerTrust;
+import io.actormesh.runtime.tls.Credentials;
+import io.actormesh.runtime.tls.PeerTrust;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;

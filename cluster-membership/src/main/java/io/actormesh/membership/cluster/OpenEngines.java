@@ -1,7 +1,7 @@
 package io.actormesh.membership.cluster;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.actormesh.membership.tls.PeerTrust;
+import io.actormesh.runtime.tls.PeerTrust;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

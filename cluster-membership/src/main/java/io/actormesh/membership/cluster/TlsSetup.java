@@ -1,7 +1,7 @@
 package io.actormesh.membership.cluster;
 
-import io.actormesh.membership.tls.CredentialSource;
-import io.actormesh.membership.tls.NodeIdentities;
+import io.actormesh.runtime.tls.CredentialSource;
+import io.actormesh.runtime.tls.NodeIdentities;
 import java.time.Duration;
 import org.apache.pekko.actor.setup.Setup;
 

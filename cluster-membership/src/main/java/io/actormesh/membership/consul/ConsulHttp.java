@@ -4,7 +4,6 @@ import io.actormesh.runtime.exchange.TimedExchange;
 import io.actormesh.runtime.secrets.CredentialFile;
 import io.actormesh.runtime.secrets.CredentialFileException;
 import io.actormesh.runtime.secrets.ReloadingFile;
-import io.actormesh.membership.tls.ReloadingHttpClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

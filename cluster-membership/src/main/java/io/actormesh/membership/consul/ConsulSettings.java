@@ -1,6 +1,6 @@
 package io.actormesh.membership.consul;
 
-import io.actormesh.membership.tls.ClientFiles;
+import io.actormesh.runtime.tls.ClientFiles;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.membership.formation.settings.FormationMethod;
 import io.actormesh.membership.formation.settings.HostPort;
-import io.actormesh.membership.tls.CredentialFiles;
-import io.actormesh.membership.tls.Credentials;
-import io.actormesh.membership.tls.NodeIdentities;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.Credentials;
+import io.actormesh.runtime.tls.NodeIdentities;
 import io.actormesh.test.CapturedLogs;
 import io.actormesh.test.OpenSsl;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.actormesh.state;
 
 import io.actormesh.runtime.secrets.CredentialFile;
-import io.actormesh.membership.tls.CredentialFiles;
-import io.actormesh.membership.tls.Credentials;
-import io.actormesh.membership.tls.TlsFileException;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.Credentials;
+import io.actormesh.runtime.tls.TlsFileException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package io.actormesh.testkit;
 
-import io.actormesh.membership.tls.CredentialFiles;
-import io.actormesh.membership.tls.Credentials;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.Credentials;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.controller.PolicyChange;
 import io.actormesh.runtime.controller.PolicyOutcome;

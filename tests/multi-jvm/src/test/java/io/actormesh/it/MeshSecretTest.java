@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.cluster.ClusterTls;
-import io.actormesh.membership.tls.CredentialFiles;
-import io.actormesh.membership.tls.Credentials;
-import io.actormesh.membership.tls.ReloadingCredentials;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.Credentials;
+import io.actormesh.runtime.tls.ReloadingCredentials;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;

@@ -1,7 +1,7 @@
 package io.actormesh.it;
 
-import io.actormesh.membership.tls.CredentialFiles;
-import io.actormesh.membership.tls.Credentials;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.Credentials;
 import io.actormesh.test.Needs;
 import io.actormesh.test.Program;
 import java.io.IOException;

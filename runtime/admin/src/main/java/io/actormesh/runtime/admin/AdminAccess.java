@@ -3,7 +3,7 @@ package io.actormesh.runtime.admin;
 import io.actormesh.runtime.secrets.CredentialFile;
 import io.actormesh.runtime.secrets.CredentialFileException;
 import io.actormesh.runtime.secrets.ReloadingFile;
-import io.actormesh.membership.tls.SecretSource;
+import io.actormesh.runtime.tls.SecretSource;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.failure.FailureCode;
 import java.nio.file.Path;

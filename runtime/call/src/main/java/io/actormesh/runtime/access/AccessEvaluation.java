@@ -1,6 +1,6 @@
 package io.actormesh.runtime.access;
 
-import io.actormesh.membership.tls.PeerIdentity;
+import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.policy.AccessPolicy;

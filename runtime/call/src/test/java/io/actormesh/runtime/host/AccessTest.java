@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.typesafe.config.ConfigFactory;
-import io.actormesh.membership.tls.PeerIdentity;
+import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.config.ConfigurationException;

@@ -3,10 +3,10 @@ package io.actormesh.runtime.http;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
-import io.actormesh.membership.tls.CredentialFiles;
-import io.actormesh.membership.tls.Credentials;
-import io.actormesh.membership.tls.ReloadingCredentials;
-import io.actormesh.membership.tls.TlsFileException;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.Credentials;
+import io.actormesh.runtime.tls.ReloadingCredentials;
+import io.actormesh.runtime.tls.TlsFileException;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.telemetry.CertificateSnapshot;
 import io.actormesh.runtime.telemetry.NodeWarning;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.http;
 
-import io.actormesh.membership.tls.ReloadingCredentials;
+import io.actormesh.runtime.tls.ReloadingCredentials;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.telemetry.NodeWarning;
 import java.time.Instant;

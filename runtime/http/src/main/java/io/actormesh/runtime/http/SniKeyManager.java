@@ -1,6 +1,6 @@
 package io.actormesh.runtime.http;
 
-import io.actormesh.membership.tls.TlsIdentity;
+import io.actormesh.runtime.tls.TlsIdentity;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;

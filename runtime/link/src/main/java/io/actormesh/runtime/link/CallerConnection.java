@@ -2,7 +2,7 @@ package io.actormesh.runtime.link;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.membership.tls.PeerIdentity;
+import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.link.SilenceDetector.Liveness;
 import io.actormesh.runtime.link.frame.CallFrame;

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.membership.tls.PeerIdentity;
+import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.memory.BufferBudget;
 import io.actormesh.runtime.memory.ResourceLimits;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.link;
 
 import io.actormesh.runtime.logging.NonBlockingLogger;
-import io.actormesh.membership.tls.PeerIdentity;
+import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.link.frame.CloseReason;
 import io.actormesh.throttle.share.SharedLimit;

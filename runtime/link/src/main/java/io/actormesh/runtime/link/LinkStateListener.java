@@ -1,6 +1,6 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.membership.tls.PeerIdentity;
+import io.actormesh.runtime.tls.PeerIdentity;
 
 /** A listener that is notified when the state of a link changes. */
 @FunctionalInterface

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.membership.tls.Credentials;
-import io.actormesh.membership.tls.PeerIdentity;
-import io.actormesh.membership.tls.PeerTrust;
-import io.actormesh.membership.tls.ReloadingCredentials;
+import io.actormesh.runtime.tls.Credentials;
+import io.actormesh.runtime.tls.PeerIdentity;
+import io.actormesh.runtime.tls.PeerTrust;
+import io.actormesh.runtime.tls.ReloadingCredentials;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.security.cert.X509Certificate;

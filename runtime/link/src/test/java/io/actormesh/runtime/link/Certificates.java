@@ -1,10 +1,10 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.membership.tls.CredentialFiles;
-import io.actormesh.membership.tls.PeerIdentity;
-import io.actormesh.membership.tls.PeerTrust;
-import io.actormesh.membership.tls.ReloadingCredentials;
-import io.actormesh.membership.tls.TlsFileException;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.PeerIdentity;
+import io.actormesh.runtime.tls.PeerTrust;
+import io.actormesh.runtime.tls.ReloadingCredentials;
+import io.actormesh.runtime.tls.TlsFileException;
 import io.actormesh.test.OpenSsl;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static io.actormesh.runtime.link.LinkContract.awaitOutcome;
 import static io.actormesh.runtime.link.LongAwait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.membership.tls.ReloadingCredentials;
+import io.actormesh.runtime.tls.ReloadingCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.cluster.ClusterTls;
-import io.actormesh.membership.tls.Credentials;
+import io.actormesh.runtime.tls.Credentials;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.util.Sha256;
 import io.actormesh.test.OpenSsl;

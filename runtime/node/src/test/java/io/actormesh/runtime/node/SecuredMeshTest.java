@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.cluster.ClusterTls;
-import io.actormesh.membership.tls.CredentialFiles;
-import io.actormesh.membership.tls.Credentials;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.Credentials;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.node.Greeter.Greet;

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.config;
 
-import io.actormesh.membership.tls.ClientFiles;
-import io.actormesh.membership.tls.CredentialFiles;
-import io.actormesh.membership.tls.NodeIdentities;
+import io.actormesh.runtime.tls.ClientFiles;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.NodeIdentities;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

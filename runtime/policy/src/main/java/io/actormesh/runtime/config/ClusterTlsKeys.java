@@ -1,7 +1,7 @@
 package io.actormesh.runtime.config;
 
-import io.actormesh.membership.tls.MeshSecret;
-import io.actormesh.membership.tls.SecretSource;
+import io.actormesh.runtime.tls.MeshSecret;
+import io.actormesh.runtime.tls.SecretSource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

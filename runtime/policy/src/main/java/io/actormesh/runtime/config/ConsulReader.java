@@ -2,7 +2,7 @@ package io.actormesh.runtime.config;
 
 import io.actormesh.membership.consul.ConsulSettings;
 import io.actormesh.runtime.secrets.CredentialFile;
-import io.actormesh.membership.tls.ClientFiles;
+import io.actormesh.runtime.tls.ClientFiles;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;

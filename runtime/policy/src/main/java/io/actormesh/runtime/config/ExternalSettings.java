@@ -2,7 +2,7 @@ package io.actormesh.runtime.config;
 
 import io.actormesh.membership.formation.settings.DiscoveredNodes;
 import io.actormesh.membership.formation.settings.HostPort;
-import io.actormesh.membership.tls.ClientFiles;
+import io.actormesh.runtime.tls.ClientFiles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

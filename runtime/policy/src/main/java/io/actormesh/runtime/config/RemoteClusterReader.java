@@ -1,6 +1,6 @@
 package io.actormesh.runtime.config;
 
-import io.actormesh.membership.tls.ClientFiles;
+import io.actormesh.runtime.tls.ClientFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

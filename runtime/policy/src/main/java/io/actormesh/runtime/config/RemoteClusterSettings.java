@@ -3,7 +3,7 @@ package io.actormesh.runtime.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import io.actormesh.membership.formation.settings.HostPort;
-import io.actormesh.membership.tls.ClientFiles;
+import io.actormesh.runtime.tls.ClientFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

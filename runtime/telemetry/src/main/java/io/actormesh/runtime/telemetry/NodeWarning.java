@@ -1,6 +1,6 @@
 package io.actormesh.runtime.telemetry;
 
-import io.actormesh.membership.tls.TlsWarning;
+import io.actormesh.runtime.tls.TlsWarning;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.actormesh.runtime.external.http;
 
 import io.actormesh.membership.MembershipException;
-import io.actormesh.membership.tls.ClientFiles;
-import io.actormesh.membership.tls.Credentials;
-import io.actormesh.membership.tls.ReloadingCredentials;
-import io.actormesh.membership.tls.TlsFileException;
+import io.actormesh.runtime.tls.ClientFiles;
+import io.actormesh.runtime.tls.Credentials;
+import io.actormesh.runtime.tls.ReloadingCredentials;
+import io.actormesh.runtime.tls.TlsFileException;
 import io.netty.util.NetUtil;
 import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;

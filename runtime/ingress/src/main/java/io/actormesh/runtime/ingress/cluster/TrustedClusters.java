@@ -1,10 +1,10 @@
 package io.actormesh.runtime.ingress.cluster;
 
-import io.actormesh.membership.tls.CertificateNames;
-import io.actormesh.membership.tls.CredentialFiles;
-import io.actormesh.membership.tls.PeerTrust;
-import io.actormesh.membership.tls.ReloadingCredentials;
-import io.actormesh.membership.tls.TlsFileException;
+import io.actormesh.runtime.tls.CertificateNames;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.PeerTrust;
+import io.actormesh.runtime.tls.ReloadingCredentials;
+import io.actormesh.runtime.tls.TlsFileException;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.RemoteClusterSettings;
 import io.actormesh.runtime.failure.FailureCode;

@@ -1,12 +1,12 @@
 package io.actormesh.runtime.node.feature;
 
-import io.actormesh.membership.tls.ClientFiles;
-import io.actormesh.membership.tls.CredentialFiles;
-import io.actormesh.membership.tls.Credentials;
-import io.actormesh.membership.tls.NodeIdentities;
-import io.actormesh.membership.tls.PeerIdentity;
-import io.actormesh.membership.tls.TlsFileException;
-import io.actormesh.membership.tls.TlsIdentity;
+import io.actormesh.runtime.tls.ClientFiles;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.Credentials;
+import io.actormesh.runtime.tls.NodeIdentities;
+import io.actormesh.runtime.tls.PeerIdentity;
+import io.actormesh.runtime.tls.TlsFileException;
+import io.actormesh.runtime.tls.TlsIdentity;
 import io.actormesh.runtime.config.ExternalServices;
 import io.actormesh.runtime.config.FeatureSettings;
 import io.actormesh.runtime.config.Finding;

@@ -3,7 +3,7 @@ package io.actormesh.runtime.node.feature;
 import io.actormesh.membership.MembershipView;
 import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.cluster.Membership;
-import io.actormesh.membership.tls.ReloadingCredentials;
+import io.actormesh.runtime.tls.ReloadingCredentials;
 import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;

@@ -4,7 +4,7 @@ import io.actormesh.membership.NodeEntry;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.runtime.logging.NonBlockingLogger;
-import io.actormesh.membership.tls.PeerIdentity;
+import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.router.cluster.EndpointDirectory;
 import io.actormesh.runtime.link.LinkPeer;
 import java.util.List;

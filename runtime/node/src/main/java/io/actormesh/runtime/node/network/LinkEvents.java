@@ -1,7 +1,7 @@
 package io.actormesh.runtime.node.network;
 
 import io.actormesh.runtime.logging.NonBlockingLogger;
-import io.actormesh.membership.tls.PeerIdentity;
+import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.runtime.link.LinkPeer;
 import io.actormesh.runtime.link.LinkState;
 import io.actormesh.runtime.link.LinkStateListener;

@@ -8,7 +8,7 @@ import io.actormesh.membership.RegistrySnapshot;
 import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.cluster.Membership;
 import io.actormesh.membership.database.DatabaseClient;
-import io.actormesh.membership.tls.PeerIdentity;
+import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.router.balance.Balancers;
 import io.actormesh.router.cluster.CallerEvidence;
 import io.actormesh.router.cluster.EndpointDirectory;

@@ -2,7 +2,7 @@ package io.actormesh.runtime.node.plan;
 
 import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.database.DatabaseUse;
-import io.actormesh.membership.tls.Credentials;
+import io.actormesh.runtime.tls.Credentials;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.StateStore;
 import java.util.List;

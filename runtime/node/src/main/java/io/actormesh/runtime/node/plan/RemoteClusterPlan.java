@@ -1,8 +1,8 @@
 package io.actormesh.runtime.node.plan;
 
-import io.actormesh.membership.tls.CredentialFiles;
-import io.actormesh.membership.tls.Credentials;
-import io.actormesh.membership.tls.TlsFileException;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.Credentials;
+import io.actormesh.runtime.tls.TlsFileException;
 import io.actormesh.runtime.config.FeatureSettings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;

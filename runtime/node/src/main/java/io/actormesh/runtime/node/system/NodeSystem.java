@@ -3,7 +3,7 @@ package io.actormesh.runtime.node.system;
 import io.actormesh.membership.NodeId;
 import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.cluster.Membership;
-import io.actormesh.membership.tls.PeerIdentity;
+import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.RequestBinding;
