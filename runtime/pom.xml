@@ -18,6 +18,7 @@
     <module>contract</module>
     <module>platform</module>
     <module>tls</module>
+    <module>replay</module>
     <module>codec</module>
     <module>link</module>
     <module>telemetry</module>

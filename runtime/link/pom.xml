@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>io.actormesh</groupId>
+      <artifactId>actormesh-replay</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.actormesh</groupId>
       <artifactId>actormesh-cluster-membership</artifactId>
     </dependency>
     <dependency>

@@ -72,6 +72,11 @@
       </dependency>
       <dependency>
         <groupId>io.actormesh</groupId>
+        <artifactId>actormesh-replay</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.actormesh</groupId>
         <artifactId>actormesh-codec</artifactId>
         <version>${project.version}</version>
       </dependency>
