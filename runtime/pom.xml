@@ -27,6 +27,7 @@
     <module>egress</module>
     <module>durable</module>
     <module>http</module>
+    <module>auth</module>
     <module>ingress</module>
     <module>dashboard</module>
     <module>admin</module>

@@ -117,6 +117,11 @@
       </dependency>
       <dependency>
         <groupId>io.actormesh</groupId>
+        <artifactId>actormesh-auth</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.actormesh</groupId>
         <artifactId>actormesh-ingress</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
-import io.actormesh.runtime.ingress.auth.RuleFindings;
+import io.actormesh.runtime.auth.RuleFindings;
 import io.actormesh.runtime.ingress.server.Ingress;
 import java.util.List;
 import org.junit.jupiter.api.Test;

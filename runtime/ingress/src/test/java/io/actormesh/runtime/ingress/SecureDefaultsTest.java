@@ -128,7 +128,7 @@ class SecureDefaultsTest {
 
   @Test
   void sharedSecretDoesNotAdmitATokenForAnotherAudience() throws Exception {
-    try (CapturedLogs log = CapturedLogs.of("io.actormesh.runtime.ingress.auth").start()) {
+    try (CapturedLogs log = CapturedLogs.of("io.actormesh.runtime.auth").start()) {
       assertThat(statusWithAudience(List.of())).isEqualTo(200);
       assertThat(statusWithAudience(List.of("newsletter"))).isEqualTo(401);
       log.awaitMessage("newsletter", "actormesh.ingress.auth.jwt.audience");

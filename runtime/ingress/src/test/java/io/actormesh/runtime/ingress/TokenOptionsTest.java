@@ -109,7 +109,7 @@ class TokenOptionsTest {
 
   @Test
   void unusableRolesClaimIsLogged() throws Exception {
-    try (CapturedLogs log = CapturedLogs.of("io.actormesh.runtime.ingress.auth").start();
+    try (CapturedLogs log = CapturedLogs.of("io.actormesh.runtime.auth").start();
         IngressFixture ingress = ingress("roles-claim = realm.rols")) {
       assertThat(status(ingress, TokenIssuer.claims(), JWSAlgorithm.RS256)).isEqualTo(200);
 
@@ -156,7 +156,7 @@ class TokenOptionsTest {
 
   @Test
   void logsActualAndExpectedIssuerOrAudience() throws Exception {
-    try (CapturedLogs log = CapturedLogs.of("io.actormesh.runtime.ingress.auth").start();
+    try (CapturedLogs log = CapturedLogs.of("io.actormesh.runtime.auth").start();
         IngressFixture ingress = ingress("")) {
       assertThat(status(ingress, TokenIssuer.claims().issuer("https://x/"), JWSAlgorithm.RS256))
           .isEqualTo(401);

@@ -1,6 +1,6 @@
 package io.actormesh.runtime.ingress.application;
 
-import io.actormesh.runtime.ingress.auth.GlobIndex;
+import io.actormesh.runtime.auth.GlobIndex;
 import io.actormesh.runtime.ingress.route.HandlerRoute;
 import io.actormesh.runtime.ingress.route.PathText;
 import java.util.ArrayList;

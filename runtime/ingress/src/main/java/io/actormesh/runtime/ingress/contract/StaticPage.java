@@ -1,8 +1,8 @@
 package io.actormesh.runtime.ingress.contract;
 
-import io.actormesh.runtime.ingress.auth.AccessRules;
-import io.actormesh.runtime.ingress.auth.GuardedRequest;
-import io.actormesh.runtime.ingress.auth.RouteAccess;
+import io.actormesh.runtime.auth.AccessRules;
+import io.actormesh.runtime.auth.GuardedRequest;
+import io.actormesh.runtime.auth.RouteAccess;
 import io.actormesh.runtime.ingress.observe.IngressObserver.RouteObserver;
 import io.actormesh.runtime.ingress.problem.Responses;
 import io.actormesh.runtime.ingress.request.ConditionalResponses;

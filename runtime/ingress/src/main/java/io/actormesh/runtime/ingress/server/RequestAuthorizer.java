@@ -1,17 +1,17 @@
 package io.actormesh.runtime.ingress.server;
 
-import static io.actormesh.runtime.ingress.auth.AuthenticationResult.resolve;
+import static io.actormesh.runtime.auth.AuthenticationResult.resolve;
 
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.AuthenticationScheme;
-import io.actormesh.runtime.ingress.auth.AccessRules;
-import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
-import io.actormesh.runtime.ingress.auth.AuthenticationResult;
-import io.actormesh.runtime.ingress.auth.Authenticator;
-import io.actormesh.runtime.ingress.auth.CredentialRejection;
-import io.actormesh.runtime.ingress.auth.GuardedCall;
-import io.actormesh.runtime.ingress.auth.RequestCredentials;
-import io.actormesh.runtime.ingress.auth.RouteAccess;
+import io.actormesh.runtime.auth.AccessRules;
+import io.actormesh.runtime.auth.AuthenticatedCaller;
+import io.actormesh.runtime.auth.AuthenticationResult;
+import io.actormesh.runtime.auth.Authenticator;
+import io.actormesh.runtime.auth.CredentialRejection;
+import io.actormesh.runtime.auth.GuardedCall;
+import io.actormesh.runtime.auth.RequestCredentials;
+import io.actormesh.runtime.auth.RouteAccess;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;

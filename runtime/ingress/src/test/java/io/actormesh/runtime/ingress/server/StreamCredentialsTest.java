@@ -3,8 +3,8 @@ package io.actormesh.runtime.ingress.server;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.runtime.ingress.auth.AuthenticatedCaller;
-import io.actormesh.runtime.ingress.auth.CredentialRejection;
+import io.actormesh.runtime.auth.AuthenticatedCaller;
+import io.actormesh.runtime.auth.CredentialRejection;
 import io.actormesh.runtime.ingress.connection.RequestSource;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.PropagatedNames;

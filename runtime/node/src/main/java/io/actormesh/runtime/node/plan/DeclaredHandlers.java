@@ -6,7 +6,7 @@ import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.HandlerDeclarations;
 import io.actormesh.runtime.ingress.application.PlainHandler;
-import io.actormesh.runtime.ingress.auth.GuardedRoute;
+import io.actormesh.runtime.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.request.HandlerAdmission;
 import io.actormesh.runtime.ingress.route.HandlerRoute;
 import io.actormesh.runtime.node.RouteHandler;

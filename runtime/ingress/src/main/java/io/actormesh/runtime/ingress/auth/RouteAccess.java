@@ -1,9 +1,0 @@
-package io.actormesh.runtime.ingress.auth;
-
-/** The result of applying the access rules to a request, for any caller. Immutable. */
-@FunctionalInterface
-public interface RouteAccess {
-
-  /** Returns whether the caller may make the request. */
-  boolean allows(AuthenticatedCaller caller);
-}
