@@ -8,7 +8,6 @@ import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.policy.ExecutionModel;
 import io.actormesh.runtime.policy.ServiceModes;
 import io.actormesh.runtime.telemetry.HardLimitUsage;
-import io.actormesh.throttle.queue.WorkerCount;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;

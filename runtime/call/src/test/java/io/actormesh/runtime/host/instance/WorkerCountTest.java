@@ -1,4 +1,4 @@
-package io.actormesh.throttle.queue;
+package io.actormesh.runtime.host.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.actormesh.throttle.queue;
+package io.actormesh.runtime.host.instance;
 
 import org.jetbrains.annotations.ApiStatus;
 
@@ -7,11 +7,8 @@ import org.jetbrains.annotations.ApiStatus;
  * worker while the workers are blocked. While they compute, the number rises to that of the cores.
  * Every 15 s, it falls to the peak of busy workers in samples with a blocked worker. Not
  * thread-safe.
- *
- * @hidden
  */
-@ApiStatus.Internal
-public final class WorkerCount {
+final class WorkerCount {
 
   private static final long MILLIS = 1_000_000;
   private static final long MIN_PARALLEL_RUN_NANOS = 100_000;
