@@ -2,7 +2,6 @@ package io.actormesh.spring.testing;
 
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.node.MeshNode;
-import io.actormesh.runtime.node.assembly.SharedSchema;
 import io.actormesh.runtime.node.assembly.StartedNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +44,7 @@ final class CachedNodes {
     Entry(ApplicationContext context, MeshNode node) {
       this.context = context;
       this.node = node;
-      this.schema = StartedNode.of(node).managed().sharedSchema();
+      this.schema = new SharedSchema(StartedNode.of(node).parts());
     }
   }
 

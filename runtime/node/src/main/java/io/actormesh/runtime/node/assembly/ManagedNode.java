@@ -86,9 +86,4 @@ public final class ManagedNode {
   public boolean reload(Supplier<MeshNodeBuilder> source) {
     return new RouteReload(node.parts()).run(() -> NodeBuilder.of(source.get()).plan());
   }
-
-  /** Returns the operations with which cached test contexts take turns on one schema. */
-  public SharedSchema sharedSchema() {
-    return new SharedSchema(node.parts());
-  }
 }

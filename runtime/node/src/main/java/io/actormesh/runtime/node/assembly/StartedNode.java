@@ -57,7 +57,8 @@ public final class StartedNode extends MeshNode {
     return (StartedNode) node;
   }
 
-  NodeParts parts() {
+  /** Returns the components of this node. */
+  public NodeParts parts() {
     return parts;
   }
 

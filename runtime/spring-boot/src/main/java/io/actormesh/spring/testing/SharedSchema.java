@@ -1,4 +1,4 @@
-package io.actormesh.runtime.node.assembly;
+package io.actormesh.spring.testing;
 
 import io.actormesh.membership.database.DatabaseClient;
 import io.actormesh.membership.database.DatabaseInstance;
@@ -16,11 +16,8 @@ import org.jetbrains.annotations.ApiStatus;
 /**
  * The operations with which the meshes of a test suite take turns on one database schema. They must
  * not be called concurrently.
- *
- * @hidden
  */
-@ApiStatus.Internal
-public final class SharedSchema {
+final class SharedSchema {
 
   /** The maximum wait for handlers, which an earlier test may have left blocked. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -34,12 +31,12 @@ public final class SharedSchema {
   }
 
   /** Lets other nodes of this JVM form a mesh with this node's services on its database. */
-  public void allowMeshesOfThisJvm() {
+  void allowMeshesOfThisJvm() {
     node.membership().database().ifPresent(DatabaseClient::tolerateMeshesOfThisJvm);
   }
 
   /** Returns whether the other node belongs to another mesh, and uses the same schema. */
-  public boolean competesWith(SharedSchema other) {
+  boolean competesWith(SharedSchema other) {
     if (node.id().equals(other.node.id())
         || node.membership().view().member(other.node.id()).isPresent()) {
       return false;
@@ -60,7 +57,7 @@ public final class SharedSchema {
    * Stops delivering events and reminders, and passivates the persistent entities, whose timers
    * could otherwise write. The node still serves calls.
    */
-  public CompletionStage<?> suspend() {
+  CompletionStage<?> suspend() {
     StateReset steps = steps();
     return steps
         .suspendDeliveries()
@@ -71,7 +68,7 @@ public final class SharedSchema {
   /**
    * Passivates the entities that have started since {@link #suspend}, and resumes the deliveries.
    */
-  public CompletionStage<?> resume() {
+  CompletionStage<?> resume() {
     StateReset steps = steps();
     return passivate(steps)
         .thenRunAsync(
