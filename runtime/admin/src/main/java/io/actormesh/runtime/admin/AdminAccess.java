@@ -1,11 +1,11 @@
 package io.actormesh.runtime.admin;
 
+import io.actormesh.runtime.config.Finding;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.secrets.CredentialFile;
 import io.actormesh.runtime.secrets.CredentialFileException;
 import io.actormesh.runtime.secrets.ReloadingFile;
 import io.actormesh.runtime.tls.SecretSource;
-import io.actormesh.runtime.config.Finding;
-import io.actormesh.runtime.failure.FailureCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -34,9 +34,14 @@ public final class AdminAccess {
   private static final Pattern LOOPBACK_ORIGIN =
       Pattern.compile("https?://(localhost|127(\\.\\d+){3}|\\[::1])(:\\d+)?");
 
+  /** The hosts that no web page can rebind to the loopback address through DNS. */
+  private static final Pattern FIXED_HOST =
+      Pattern.compile("(?i)(([\\w.-]+\\.)?localhost|[\\d.]+|\\[[\\da-f:.]+])(:\\d*)?");
+
   private final Optional<String> token;
   private final Optional<ReloadingFile<List<AdminToken>>> tokenFile;
   private final Optional<SecretSource> secrets;
+  private final boolean loopback;
   private final boolean open;
   private final boolean openToReaders;
 
@@ -51,6 +56,7 @@ public final class AdminAccess {
     this.secrets = secrets;
     this.tokenFile =
         tokenFile.map(file -> new ReloadingFile<>(TOKEN_FILE, file, AdminToken::parseAll));
+    this.loopback = open;
     this.open = open && noTokens;
     this.openToReaders = noTokens || !readRequiresToken;
   }
@@ -113,9 +119,15 @@ public final class AdminAccess {
     static final Result ANONYMOUS = new Result("", Optional.empty());
   }
 
-  /** Returns whether requests that require the given role are allowed without a token. */
-  boolean allowsAnonymous(AdminRole requiredRole) {
-    return requiredRole == AdminRole.READ && openToReaders;
+  /** Returns whether a request that requires the given role is allowed without a token. */
+  boolean allowsAnonymous(HttpRequest request, AdminRole requiredRole) {
+    return requiredRole == AdminRole.READ && openToReaders && !mayBeRebound(request);
+  }
+
+  /** Returns whether a page of another site may have reached a loopback port under its own name. */
+  private boolean mayBeRebound(HttpRequest request) {
+    return loopback
+        && header(request, "Host").filter(FIXED_HOST.asMatchPredicate().negate()).isPresent();
   }
 
   /**
@@ -123,8 +135,16 @@ public final class AdminAccess {
    * reads the token file.
    */
   Result authorize(HttpRequest request, AdminRole requiredRole) {
-    if (allowsAnonymous(requiredRole)) {
+    if (allowsAnonymous(request, requiredRole)) {
       return Result.ANONYMOUS;
+    }
+    if (open && mayBeRebound(request)) {
+      return denied(
+          forbidden(
+              request,
+              "Invalid Host header: '"
+                  + header(request, "Host").orElse("")
+                  + "' (expected: localhost or an IP address). To use another name, set MESH_ADMIN_TOKEN."));
     }
     if (open) {
       // Reject cross-origin requests. Binding to loopback does not prevent them, because any

@@ -77,7 +77,7 @@ final class AdminGuard {
   private CompletionStage<HttpResponse> authorize(
       HttpRequest request, Function<HttpRequest, CompletionStage<HttpResponse>> delegate) {
     AdminRole role = seesData(request) ? AdminRole.WRITE : requiredRole(request);
-    if (!isGuarded(request) || access.allowsAnonymous(role)) {
+    if (!isGuarded(request) || access.allowsAnonymous(request, role)) {
       return delegate.apply(request);
     }
     return CompletableFuture.supplyAsync(() -> access.authorize(request, role), executor)

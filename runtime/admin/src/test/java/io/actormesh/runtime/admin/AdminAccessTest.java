@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -61,7 +62,32 @@ class AdminAccessTest {
         AdminAccess.of(Optional.empty(), Optional.empty(), Optional.empty(), true, true);
     assertThat(rejection(open, withHiddenOrigin("localhost:7626", "same-origin"))).isEmpty();
     assertRejected(open, withHiddenOrigin("localhost:7626", "cross-site"), 403, "null");
-    assertRejected(open, withHiddenOrigin("rebound.example:7626", "same-origin"), 403, "null");
+    assertRejected(open, withHiddenOrigin("rebound.example:7626", "same-origin"), 403, "rebound");
+  }
+
+  @Test
+  void loopbackPortNeedsATokenUnderANameThatDnsCanRebind() {
+    AdminAccess open =
+        AdminAccess.of(Optional.empty(), Optional.empty(), Optional.empty(), true, false);
+    AdminAccess readable =
+        AdminAccess.of(Optional.of(TOKEN), Optional.empty(), Optional.empty(), true, false);
+    for (AdminAccess access : List.of(open, readable)) {
+      for (String host : List.of("localhost:7626", "n1.LOCALHOST", "127.0.0.2:80", "[::1]:7626")) {
+        assertThat(access.authorize(requestWithHeader("Host", host), AdminRole.READ).rejection())
+            .isEmpty();
+      }
+      for (String host :
+          List.of("rebound.example:7626", "localhost.example", "127.0.0.1.example")) {
+        assertThat(access.authorize(requestWithHeader("Host", host), AdminRole.READ).rejection())
+            .isPresent();
+      }
+    }
+    HttpRequest named = requestWithHeader("Host", "admin.example");
+    assertRejected(open, named, 403, "admin.example", "MESH_ADMIN_TOKEN");
+    assertThat(
+            rejection(
+                readable, named.addHeader(RawHeader.create("Authorization", "Bearer " + TOKEN))))
+        .isEmpty();
   }
 
   private static HttpRequest withHiddenOrigin(String host, String site) {
@@ -191,9 +217,9 @@ class AdminAccessTest {
         AdminAccess.of(Optional.empty(), Optional.empty(), Optional.empty(), false, true);
     AdminAccess open =
         AdminAccess.of(Optional.of(TOKEN), Optional.empty(), Optional.empty(), false, false);
-    assertThat(none.allowsAnonymous(AdminRole.READ)).isTrue();
-    assertThat(open.allowsAnonymous(AdminRole.READ)).isTrue();
-    assertThat(withToken(TOKEN).allowsAnonymous(AdminRole.READ)).isFalse();
+    assertThat(none.allowsAnonymous(REQUEST_WITHOUT_TOKEN, AdminRole.READ)).isTrue();
+    assertThat(open.allowsAnonymous(REQUEST_WITHOUT_TOKEN, AdminRole.READ)).isTrue();
+    assertThat(withToken(TOKEN).allowsAnonymous(REQUEST_WITHOUT_TOKEN, AdminRole.READ)).isFalse();
   }
 
   @Test
