@@ -1,10 +1,9 @@
 package io.actormesh.membership.consul;
 
-import io.actormesh.runtime.tls.TlsFileException;
+import io.actormesh.membership.MembershipException;
 import io.actormesh.runtime.tls.ClientFiles;
 import io.actormesh.runtime.tls.ReloadingCredentials;
-
-import io.actormesh.membership.MembershipException;
+import io.actormesh.runtime.tls.TlsFileException;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,8 +1,9 @@
 /**
- * Cluster discovery and formation. A {@link
- * io.actormesh.membership.formation.settings.FormationMethod} provides contact points, and {@link
- * io.actormesh.membership.formation.join.Joiner} joins through them or reports the failure as a
- * {@link io.actormesh.membership.formation.rule.JoinFailedException}.
+ * The probes and admission checks with which nodes agree on one mesh. {@code FormationDecider}
+ * applies the rules of the subpackages {@code rule}, {@code arbiter} and {@code roster} to the
+ * probe results. The processes in {@code join} and {@code recovery} act on its decisions.
+ *
+ * <p>The class names in {@code Introductions} are on the wire, so it must stay in this package.
  */
 @ApiStatus.Internal
 @NullMarked

@@ -1,9 +1,5 @@
 package io.actormesh.membership.consul;
 
-import io.actormesh.runtime.tls.Credentials;
-import io.actormesh.runtime.tls.CredentialFiles;
-import io.actormesh.runtime.tls.ClientFiles;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,6 +8,9 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.actormesh.membership.MembershipException;
+import io.actormesh.runtime.tls.ClientFiles;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.Credentials;
 import io.actormesh.test.OpenSsl;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
@@ -48,8 +49,8 @@ class ArchitectureTest {
   private static final String THROTTLE = "io.actormesh.throttle..";
   private static final String THROTTLE_STREAM = "io.actormesh.throttle.stream..";
   private static final String RUNTIME = "io.actormesh.runtime..";
-  private static final String TIME = "io.actormesh.runtime.time";
-  private static final String UTIL = "io.actormesh.runtime.util";
+  private static final String BELOW_MEMBERSHIP =
+      "io.actormesh.runtime.(time|util|logging|secrets|exchange|tls).[A-Z].*";
   private static final String[] PEKKO = {"org.apache.pekko..", "com.typesafe.."};
 
   @ArchTest
@@ -65,8 +66,7 @@ class ArchitectureTest {
           .definedBy(MEMBERSHIP)
           .layer("throttle")
           .definedBy(THROTTLE)
-          .ignoreDependency(alwaysTrue(), resideInAPackage(TIME))
-          .ignoreDependency(alwaysTrue(), resideInAPackage(UTIL))
+          .ignoreDependency(alwaysTrue(), nameMatching(BELOW_MEMBERSHIP))
           .ignoreDependency(alwaysTrue(), equivalentTo(StageFailures.class))
           // The linter checks all modules, and its marker does not exist at run time.
           .ignoreDependency(alwaysTrue(), equivalentTo(SuppressForbidden.class))
@@ -236,6 +236,14 @@ class ArchitectureTest {
           .should()
           .beFreeOfCycles()
           .allowEmptyShould(true);
+
+  @ArchTest
+  static final ArchRule NO_CYCLES_IN_STATE =
+      slices()
+          .matching("io.actormesh.(**)")
+          .should()
+          .beFreeOfCycles()
+          .ignoreDependency(resideOutsideOfPackage("io.actormesh.state.."), alwaysTrue());
 
   @ArchTest
   static final ArchRule EVERY_PACKAGE_IS_NULL_MARKED =

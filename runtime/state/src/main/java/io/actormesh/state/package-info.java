@@ -5,6 +5,9 @@
  * <p>{@code JdbcStateStore} is the entry point. {@code FunctionEntity} runs a {@code
  * DurableEntity}, and {@code BatchingJournal} commits its events. "The write path" in {@code
  * runtime/ARCHITECTURE.md} follows a write through these classes and their threads.
+ *
+ * <p>Stored H2 databases contain the name of {@code H2JournalTrigger}, so it must stay in this
+ * package.
  */
 @ApiStatus.Internal
 @NullMarked

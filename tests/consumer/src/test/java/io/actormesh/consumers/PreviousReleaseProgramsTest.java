@@ -52,6 +52,8 @@ class PreviousReleaseProgramsTest {
     // An application upgrades by importing the new BOM.
     Files.copy(Path.of("../..", BOM), sources.file(BOM), REPLACE_EXISTING);
 
+    // The test support of the release implements the internal Timers, which are in another module.
+    sources.replace("tests/support/pom.xml", "actormesh-contract", "actormesh-platform");
     upgradeStorefront(sources);
 
     // Maven takes the modules that are not listed, which are the libraries, from the repository.

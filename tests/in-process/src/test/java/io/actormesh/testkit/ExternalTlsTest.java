@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.actormesh.runtime.tls.CredentialFiles;
-import io.actormesh.runtime.tls.Credentials;
 import io.actormesh.runtime.external.ExternalReply;
 import io.actormesh.runtime.failure.NoRoute;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.Credentials;
 import io.actormesh.test.OpenSsl;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

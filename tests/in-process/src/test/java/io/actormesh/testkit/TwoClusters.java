@@ -1,12 +1,12 @@
 package io.actormesh.testkit;
 
-import io.actormesh.runtime.tls.CredentialFiles;
-import io.actormesh.runtime.tls.Credentials;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.controller.PolicyChange;
 import io.actormesh.runtime.controller.PolicyOutcome;
 import io.actormesh.runtime.health.HealthResult;
 import io.actormesh.runtime.node.Placement;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.Credentials;
 import io.actormesh.test.OpenSsl;
 import io.actormesh.test.UnusedPorts;
 import java.io.IOException;

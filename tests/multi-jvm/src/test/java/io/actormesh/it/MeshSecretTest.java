@@ -7,12 +7,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.cluster.ClusterTls;
-import io.actormesh.runtime.tls.CredentialFiles;
-import io.actormesh.runtime.tls.Credentials;
-import io.actormesh.runtime.tls.ReloadingCredentials;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.Credentials;
+import io.actormesh.runtime.tls.ReloadingCredentials;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

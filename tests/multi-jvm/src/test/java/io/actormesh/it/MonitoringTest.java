@@ -92,7 +92,8 @@ class MonitoringTest {
     Path metrics = Path.of("../../docs/reference/metrics.md");
     List<String> documented = matches("(?m)^\\| `(mesh_\\w+)`", metrics);
 
-    assertThat(matches("(?m)^\\| `(Actormesh\\w+)`", Path.of("../../docs/operations/monitoring.md")))
+    assertThat(
+            matches("(?m)^\\| `(Actormesh\\w+)`", Path.of("../../docs/operations/monitoring.md")))
         .isEqualTo(matches("alert: (\\w+)", RULES));
     assertThat(documented)
         .containsAll(matches("(?<!:)\\b(mesh_\\w+)", RULES))

@@ -48,8 +48,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the configurations in {@code docs/reference/http.md} with real nginx and HAProxy
- * processes in front of two nodes.
+ * Tests the configurations in {@code docs/reference/http.md} with real nginx and HAProxy processes
+ * in front of two nodes.
  */
 @Tag("full")
 @Needs("proxies")

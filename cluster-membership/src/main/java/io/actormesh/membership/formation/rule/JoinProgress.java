@@ -3,8 +3,8 @@ package io.actormesh.membership.formation.rule;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.actormesh.membership.MembershipException;
 import io.actormesh.membership.formation.settings.HostPort;
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

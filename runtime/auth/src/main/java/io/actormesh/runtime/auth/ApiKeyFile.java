@@ -1,10 +1,10 @@
 package io.actormesh.runtime.auth;
 
-import io.actormesh.runtime.secrets.CredentialFile;
-import io.actormesh.runtime.secrets.CredentialFileException;
+import io.actormesh.runtime.auth.ApiKeyTable.Entry;
 import io.actormesh.runtime.call.Identity;
 import io.actormesh.runtime.config.IngressSecurity;
-import io.actormesh.runtime.auth.ApiKeyTable.Entry;
+import io.actormesh.runtime.secrets.CredentialFile;
+import io.actormesh.runtime.secrets.CredentialFileException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

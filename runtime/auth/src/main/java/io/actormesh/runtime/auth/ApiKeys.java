@@ -1,8 +1,8 @@
 package io.actormesh.runtime.auth;
 
-import io.actormesh.runtime.secrets.CredentialFile;
-import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.auth.ApiKeyTable.Entry;
+import io.actormesh.runtime.config.IngressSecurity;
+import io.actormesh.runtime.secrets.CredentialFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

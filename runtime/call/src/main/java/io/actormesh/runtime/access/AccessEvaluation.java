@@ -1,10 +1,10 @@
 package io.actormesh.runtime.access;
 
-import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.policy.AccessPolicy;
 import io.actormesh.runtime.policy.CallerPattern;
+import io.actormesh.runtime.tls.PeerIdentity;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;

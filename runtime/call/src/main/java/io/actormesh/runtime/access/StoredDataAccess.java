@@ -1,10 +1,10 @@
 package io.actormesh.runtime.access;
 
-import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.link.CallingNode;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.policy.Policies;
+import io.actormesh.runtime.tls.PeerIdentity;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -3,9 +3,9 @@ package io.actormesh.runtime.client;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.Started;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.replay.DeliveryScope;
 import io.actormesh.runtime.replay.DerivedIds;
 import io.actormesh.runtime.replay.ReusedNames;

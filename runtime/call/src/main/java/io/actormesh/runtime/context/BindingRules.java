@@ -1,7 +1,7 @@
 package io.actormesh.runtime.context;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.MeshCaller;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.actormesh.runtime.health;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.host.dispatch.HostDispatchers;
 import io.actormesh.runtime.host.dispatch.RunningHandler;
 import io.actormesh.runtime.link.Sampler;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.memory.ResourceLimits;
 import io.actormesh.runtime.telemetry.MetricWriter;
 import io.actormesh.runtime.telemetry.StuckHandlerCount;

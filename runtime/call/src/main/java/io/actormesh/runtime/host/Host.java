@@ -1,6 +1,5 @@
 package io.actormesh.runtime.host;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.router.LocalInstance;
 import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.call.OverloadPropagation;
@@ -32,6 +31,7 @@ import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.link.Sampler;
 import io.actormesh.runtime.link.Sampler.Next;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.memory.MemoryUsage;
 import io.actormesh.runtime.memory.ResourceLimits;

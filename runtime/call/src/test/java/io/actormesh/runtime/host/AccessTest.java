@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.typesafe.config.ConfigFactory;
-import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.runtime.access.AccessGate;
 import io.actormesh.runtime.access.StoredDataAccess;
 import io.actormesh.runtime.config.ConfigurationException;
@@ -13,6 +12,7 @@ import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.policy.AccessPolicy;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
+import io.actormesh.runtime.tls.PeerIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

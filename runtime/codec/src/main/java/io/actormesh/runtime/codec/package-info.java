@@ -1,6 +1,6 @@
 /**
- * Serialization of messages and replies. The default codec is Jackson CBOR, and Kryo can be
- * configured instead.
+ * The interfaces and errors of the codecs for messages and replies. Each format has a subpackage,
+ * and {@code wire.Codecs} selects one.
  */
 @ApiStatus.Internal
 @NullMarked

@@ -2,12 +2,12 @@ package io.actormesh.runtime.keyed;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.host.actor.RestartBackoff;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.host.refusal.StoreFailures;
 import io.actormesh.runtime.link.Refusal;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.LogThrottle;
 import java.time.Duration;
 

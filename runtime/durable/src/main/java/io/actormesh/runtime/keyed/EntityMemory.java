@@ -1,9 +1,9 @@
 package io.actormesh.runtime.keyed;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.health.HeapPressure;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.telemetry.MetricWriter;
 import java.time.Duration;
 import java.util.List;

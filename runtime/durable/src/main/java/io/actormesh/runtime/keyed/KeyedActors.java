@@ -2,7 +2,6 @@ package io.actormesh.runtime.keyed;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.config.KeyedSettings;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -28,6 +27,7 @@ import io.actormesh.runtime.keyed.ParentRequests.Suspend;
 import io.actormesh.runtime.keyed.dedup.Deduplication;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.throttle.Limiter;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.actormesh.runtime.state;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.stored.StoredCodec;
 import io.actormesh.runtime.codec.value.Drift;
 import io.actormesh.runtime.contract.FormerNames;
 import io.actormesh.runtime.contract.StoredType;
 import io.actormesh.runtime.contract.UnionShape;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.io.NotSerializableException;
 import java.util.HashMap;
 import java.util.List;

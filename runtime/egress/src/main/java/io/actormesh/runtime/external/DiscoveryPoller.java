@@ -1,10 +1,10 @@
 package io.actormesh.runtime.external;
 
 import io.actormesh.membership.MembershipException;
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.client.ExternalDestination;
 import io.actormesh.runtime.config.ExternalSettings;
 import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.external;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.EndpointId;
 import io.actormesh.router.EndpointState;
@@ -13,6 +12,7 @@ import io.actormesh.runtime.external.http.Upstream;
 import io.actormesh.runtime.external.http.UpstreamFailure;
 import io.actormesh.runtime.external.http.UpstreamSettings;
 import io.actormesh.runtime.external.http.UpstreamTls;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.policy.ServicePolicy;
 import java.net.ProxySelector;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.actormesh.grpc.server;
 
-import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.auth.AccessRules;
 import io.actormesh.runtime.auth.GuardedRequest;
 import io.actormesh.runtime.auth.GuardedRoute;
 import io.actormesh.runtime.auth.RouteAccess;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
 import io.actormesh.runtime.ingress.request.AttachedRoute;
 import io.actormesh.runtime.ingress.request.IngressContext;

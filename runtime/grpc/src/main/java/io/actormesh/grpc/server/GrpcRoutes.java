@@ -2,9 +2,9 @@ package io.actormesh.grpc.server;
 
 import io.actormesh.grpc.schema.MethodSchema;
 import io.actormesh.grpc.schema.ServiceSchema;
+import io.actormesh.runtime.auth.GuardedRoute;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.ingress.ExposedService;
-import io.actormesh.runtime.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.request.AttachedRoute;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.RequestExchange;

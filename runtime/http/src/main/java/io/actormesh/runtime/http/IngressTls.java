@@ -3,13 +3,13 @@ package io.actormesh.runtime.http;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
+import io.actormesh.runtime.config.Finding;
+import io.actormesh.runtime.telemetry.CertificateSnapshot;
+import io.actormesh.runtime.telemetry.NodeWarning;
 import io.actormesh.runtime.tls.CredentialFiles;
 import io.actormesh.runtime.tls.Credentials;
 import io.actormesh.runtime.tls.ReloadingCredentials;
 import io.actormesh.runtime.tls.TlsFileException;
-import io.actormesh.runtime.config.Finding;
-import io.actormesh.runtime.telemetry.CertificateSnapshot;
-import io.actormesh.runtime.telemetry.NodeWarning;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.http;
 
-import io.actormesh.runtime.tls.ReloadingCredentials;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.telemetry.NodeWarning;
+import io.actormesh.runtime.tls.ReloadingCredentials;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.actormesh.runtime.ingress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.actormesh.runtime.auth.RuleFindings;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.config.Finding;
-import io.actormesh.runtime.auth.RuleFindings;
 import io.actormesh.runtime.ingress.server.Ingress;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,6 @@ package io.actormesh.runtime.link;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.link.SilenceDetector.Liveness;
 import io.actormesh.runtime.link.frame.CallFrame;
@@ -19,6 +18,7 @@ import io.actormesh.runtime.link.frame.SentDefinitions;
 import io.actormesh.runtime.link.frame.Welcome;
 import io.actormesh.runtime.link.stream.StreamReader;
 import io.actormesh.runtime.link.stream.StreamTable;
+import io.actormesh.runtime.tls.PeerIdentity;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.util.concurrent.Flow;

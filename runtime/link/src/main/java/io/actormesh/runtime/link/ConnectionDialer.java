@@ -1,7 +1,7 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.runtime.logging.Untraced;
 import io.actormesh.runtime.link.frame.CloseReason;
+import io.actormesh.runtime.logging.Untraced;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.memory.BufferBudget;
 import io.actormesh.runtime.memory.ResourceLimits;
+import io.actormesh.runtime.tls.PeerIdentity;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
-import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.link.frame.CloseReason;
+import io.actormesh.runtime.logging.NonBlockingLogger;
+import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.throttle.share.SharedLimit;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.internal.PlatformDependent;

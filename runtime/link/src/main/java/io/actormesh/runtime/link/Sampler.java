@@ -1,8 +1,8 @@
 package io.actormesh.runtime.link;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.SuppressForbidden;
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;

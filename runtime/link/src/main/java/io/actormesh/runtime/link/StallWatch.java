@@ -2,9 +2,9 @@ package io.actormesh.runtime.link;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.link.Sampler.Next;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;

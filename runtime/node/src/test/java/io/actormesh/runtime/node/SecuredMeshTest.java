@@ -8,12 +8,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.cluster.ClusterTls;
-import io.actormesh.runtime.tls.CredentialFiles;
-import io.actormesh.runtime.tls.Credentials;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.config.ConfigurationException;
 import io.actormesh.runtime.node.Greeter.Greet;
 import io.actormesh.runtime.node.Greeter.Greeting;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.Credentials;
 import io.actormesh.test.OpenSsl;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,8 +3,8 @@ package io.actormesh.runtime.config;
 import static java.util.Map.Entry.comparingByValue;
 
 import com.typesafe.config.Config;
-import io.actormesh.runtime.secrets.CredentialFile;
 import io.actormesh.runtime.memory.DefaultLimits;
+import io.actormesh.runtime.secrets.CredentialFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.config;
 
+import io.actormesh.runtime.config.StateSettings.PrefixCheck;
 import io.actormesh.runtime.secrets.CredentialFile;
 import io.actormesh.runtime.secrets.CredentialFileException;
-import io.actormesh.runtime.config.StateSettings.PrefixCheck;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -33,7 +33,9 @@ class MissingReferenceConfTest {
               message ->
                   assertThat(message)
                       .containsPattern("and \\d+ more")
-                      .contains("AppendingTransformer", "docs/how-to/dependencies.md#packaging-an-application")
+                      .contains(
+                          "AppendingTransformer",
+                          "docs/how-to/dependencies.md#packaging-an-application")
                       .doesNotContain("\n"));
     }
   }

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The operations with which the meshes of a test suite take turns on one database schema. They must

@@ -1,10 +1,10 @@
 package io.actormesh.state.connection;
 
+import io.actormesh.runtime.config.DatabaseUrl;
 import io.actormesh.runtime.logging.Untraced;
 import io.actormesh.runtime.secrets.CredentialFile;
 import io.actormesh.runtime.secrets.CredentialFileException;
 import io.actormesh.runtime.secrets.ReloadingFile;
-import io.actormesh.runtime.config.DatabaseUrl;
 import io.actormesh.state.sql.Database;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -27,7 +27,7 @@ public record ClientFiles(CredentialFiles files, Duration reloadInterval) {
         RELOAD_INTERVAL);
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return files.certificate().isEmpty() && files.authorities().isEmpty();
   }
 }

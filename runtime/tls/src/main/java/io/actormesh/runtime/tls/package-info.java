@@ -1,7 +1,7 @@
 /**
  * Loading of certificates and keys from PEM files, shared by all ports and clients of a node.
- * {@link io.actormesh.runtime.tls.ReloadingCredentials} reloads the files while the node is
- * running and keeps the last valid credentials.
+ * {@link io.actormesh.runtime.tls.ReloadingCredentials} reloads the files while the node is running
+ * and keeps the last valid credentials.
  */
 @ApiStatus.Internal
 @NullMarked

@@ -14,7 +14,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 
-/** The scenarios of docs/operations/failure-detection.md#two-nodes-and-postgresql in which new nodes replace all members. */
+/**
+ * The scenarios of docs/operations/failure-detection.md#two-nodes-and-postgresql in which new nodes
+ * replace all members.
+ */
 final class ReplacementScenarios {
 
   private final Deployments deployments;

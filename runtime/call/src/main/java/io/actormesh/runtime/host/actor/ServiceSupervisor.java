@@ -1,6 +1,5 @@
 package io.actormesh.runtime.host.actor;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.host.instance.Instance;
 import io.actormesh.runtime.host.instance.RunToken;
 import io.actormesh.runtime.host.instance.ServiceContext;
@@ -9,6 +8,7 @@ import io.actormesh.runtime.host.refusal.StoreFailures;
 import io.actormesh.runtime.host.service.ServedService;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.policy.ServicePolicy.Restart;
 import java.time.Duration;
 import java.util.HashMap;

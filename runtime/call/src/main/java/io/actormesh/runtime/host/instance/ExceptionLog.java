@@ -1,7 +1,7 @@
 package io.actormesh.runtime.host.instance;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.LogThrottle;
 import java.time.Duration;
 import java.util.HashMap;

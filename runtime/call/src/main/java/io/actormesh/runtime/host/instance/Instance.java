@@ -1,6 +1,5 @@
 package io.actormesh.runtime.host.instance;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.router.LocalInstance;
 import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.host.dispatch.BlockingPool;
@@ -15,6 +14,7 @@ import io.actormesh.runtime.link.OrderGate;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
 import io.actormesh.runtime.link.Sampler;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.policy.CallerWeights;
 import io.actormesh.runtime.policy.ExecutionModel;
 import io.actormesh.runtime.policy.ServicePolicy;

@@ -1,10 +1,10 @@
 package io.actormesh.runtime.host.instance;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.host.dispatch.BlockingPool;
 import io.actormesh.runtime.host.dispatch.RunningHandler;
 import io.actormesh.runtime.host.refusal.RefusalMessages;
 import io.actormesh.runtime.link.Refusal;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.policy.ExecutionModel;
 import io.actormesh.runtime.policy.ServiceModes;
 import io.actormesh.runtime.telemetry.HardLimitUsage;

@@ -1,7 +1,5 @@
 package io.actormesh.runtime.host.instance;
 
-import org.jetbrains.annotations.ApiStatus;
-
 /**
  * Computes the number of workers that run the functions of a queue. Each queued request gets a
  * worker while the workers are blocked. While they compute, the number rises to that of the cores.

@@ -1,8 +1,8 @@
 package io.actormesh.runtime.events.topic;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.events.Topic;
 import io.actormesh.runtime.events.topic.TopicProtocol.Subscribe;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.state.ConsumerRegistration;
 import io.actormesh.runtime.state.ConsumerStore;
 import io.actormesh.runtime.state.EventSource;

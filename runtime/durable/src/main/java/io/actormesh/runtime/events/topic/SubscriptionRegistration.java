@@ -1,12 +1,12 @@
 package io.actormesh.runtime.events.topic;
 
 import io.actormesh.membership.ServiceInstance;
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.Bookkeeping;
 import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.events.Subscription;
 import io.actormesh.runtime.events.topic.TopicProtocol.Subscribe;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -2,8 +2,8 @@ package io.actormesh.runtime.external.http;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.logging.Untraced;
 import io.actormesh.runtime.external.http.UpstreamFailure.Kind;
+import io.actormesh.runtime.logging.Untraced;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;

@@ -2,11 +2,11 @@ package io.actormesh.runtime.ingress.application;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.auth.AuthenticatedCaller;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.client.RequestScope;
 import io.actormesh.runtime.ingress.HttpCaller;
-import io.actormesh.runtime.auth.AuthenticatedCaller;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.problem.Responses;

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.ingress.application;
 
-import io.actormesh.runtime.call.CallGuard;
-import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.auth.AccessRules;
 import io.actormesh.runtime.auth.GuardedCall;
+import io.actormesh.runtime.call.CallGuard;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.IngressContext;

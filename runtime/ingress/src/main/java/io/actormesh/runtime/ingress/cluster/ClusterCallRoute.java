@@ -1,12 +1,12 @@
 package io.actormesh.runtime.ingress.cluster;
 
+import io.actormesh.runtime.auth.AccessRules;
+import io.actormesh.runtime.auth.GuardedRequest;
+import io.actormesh.runtime.auth.RouteAccess;
 import io.actormesh.runtime.config.RemoteClusterSettings;
 import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.failure.StageFailures;
-import io.actormesh.runtime.auth.AccessRules;
-import io.actormesh.runtime.auth.GuardedRequest;
-import io.actormesh.runtime.auth.RouteAccess;
 import io.actormesh.runtime.ingress.request.AttachedRequest;
 import io.actormesh.runtime.ingress.request.AttachedRoute;
 import io.actormesh.runtime.remote.ClusterCall;

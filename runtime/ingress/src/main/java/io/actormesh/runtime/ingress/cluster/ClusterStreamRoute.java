@@ -1,10 +1,10 @@
 package io.actormesh.runtime.ingress.cluster;
 
-import io.actormesh.runtime.config.RemoteClusterSettings;
-import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.auth.AccessRules;
 import io.actormesh.runtime.auth.GuardedRequest;
 import io.actormesh.runtime.auth.RouteAccess;
+import io.actormesh.runtime.config.RemoteClusterSettings;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.AttachedRequest;

@@ -1,16 +1,16 @@
 package io.actormesh.runtime.ingress.cluster;
 
-import io.actormesh.runtime.tls.CertificateNames;
-import io.actormesh.runtime.tls.CredentialFiles;
-import io.actormesh.runtime.tls.PeerTrust;
-import io.actormesh.runtime.tls.ReloadingCredentials;
-import io.actormesh.runtime.tls.TlsFileException;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.RemoteClusterSettings;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.telemetry.NodeWarning;
+import io.actormesh.runtime.tls.CertificateNames;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.PeerTrust;
+import io.actormesh.runtime.tls.ReloadingCredentials;
+import io.actormesh.runtime.tls.TlsFileException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;

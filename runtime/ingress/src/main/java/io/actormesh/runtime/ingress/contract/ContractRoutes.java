@@ -1,8 +1,8 @@
 package io.actormesh.runtime.ingress.contract;
 
-import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.auth.AccessRules;
 import io.actormesh.runtime.auth.RouteAccess;
+import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressRoute;
 import io.actormesh.runtime.ingress.request.IngressSettings;

@@ -2,7 +2,7 @@ package io.actormesh.runtime.ingress.log;
 
 /**
  * The fields of an access log entry, in output order. They are documented in {@code
- * docs/reference}.
+ * docs/operations/monitoring.md}.
  */
 public enum AccessLogField {
   TIME("time", "the time at which the request headers were received, in ISO 8601 format (UTC)"),

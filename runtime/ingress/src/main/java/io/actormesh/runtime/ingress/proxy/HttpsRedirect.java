@@ -1,8 +1,8 @@
 package io.actormesh.runtime.ingress.proxy;
 
-import io.actormesh.runtime.config.UrlChange;
 import io.actormesh.runtime.auth.AccessRules;
 import io.actormesh.runtime.auth.RouteAccess;
+import io.actormesh.runtime.config.UrlChange;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressExtension;
 import io.actormesh.runtime.ingress.request.IngressRoute;

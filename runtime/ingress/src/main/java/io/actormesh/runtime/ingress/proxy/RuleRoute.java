@@ -1,11 +1,11 @@
 package io.actormesh.runtime.ingress.proxy;
 
-import io.actormesh.runtime.config.HeaderFilter;
-import io.actormesh.runtime.config.RouteBackend;
-import io.actormesh.runtime.config.UrlPaths;
 import io.actormesh.runtime.auth.AccessRules;
 import io.actormesh.runtime.auth.GuardedRequest;
 import io.actormesh.runtime.auth.RouteAccess;
+import io.actormesh.runtime.config.HeaderFilter;
+import io.actormesh.runtime.config.RouteBackend;
+import io.actormesh.runtime.config.UrlPaths;
 import io.actormesh.runtime.ingress.request.AttachedRoute;
 import io.actormesh.runtime.ingress.request.Cors;
 import io.actormesh.runtime.ingress.request.RequestExchange;

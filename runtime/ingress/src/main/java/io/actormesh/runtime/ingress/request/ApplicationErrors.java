@@ -1,6 +1,5 @@
 package io.actormesh.runtime.ingress.request;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.codec.CodecException;
 import io.actormesh.runtime.codec.json.JsonMessages;
 import io.actormesh.runtime.failure.FailureCode;
@@ -12,6 +11,7 @@ import io.actormesh.runtime.ingress.HttpFailure;
 import io.actormesh.runtime.ingress.openapi.ErrorStatuses;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.ErrorCase;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.remote.ClusterProtocol;
 import io.actormesh.runtime.time.LogThrottle;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.actormesh.runtime.ingress.request;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.actormesh.runtime.auth.GlobIndex;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.auth.GlobIndex;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import java.util.ArrayList;

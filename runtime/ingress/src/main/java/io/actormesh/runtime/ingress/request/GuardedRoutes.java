@@ -1,11 +1,11 @@
 package io.actormesh.runtime.ingress.request;
 
-import io.actormesh.runtime.codec.json.CanonicalText;
-import io.actormesh.runtime.contract.CompositeShape.Component;
-import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.auth.GuardedCall;
 import io.actormesh.runtime.auth.GuardedRoute;
 import io.actormesh.runtime.auth.PathParameter;
+import io.actormesh.runtime.codec.json.CanonicalText;
+import io.actormesh.runtime.contract.CompositeShape.Component;
+import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.route.Route;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,15 +1,15 @@
 package io.actormesh.runtime.ingress.request;
 
+import io.actormesh.runtime.auth.AccessRules;
+import io.actormesh.runtime.auth.CredentialRejection;
+import io.actormesh.runtime.auth.GuardedCall;
+import io.actormesh.runtime.auth.GuardedRoute;
 import io.actormesh.runtime.call.MeshCaller;
 import io.actormesh.runtime.client.CallOptions;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.ExposedService;
-import io.actormesh.runtime.auth.AccessRules;
-import io.actormesh.runtime.auth.CredentialRejection;
-import io.actormesh.runtime.auth.GuardedCall;
-import io.actormesh.runtime.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.form.FormReader;
 import io.actormesh.runtime.ingress.form.Spool;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;

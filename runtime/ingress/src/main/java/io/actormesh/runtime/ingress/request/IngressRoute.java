@@ -1,9 +1,9 @@
 package io.actormesh.runtime.ingress.request;
 
-import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.auth.AccessRules;
 import io.actormesh.runtime.auth.GuardedRequest;
 import io.actormesh.runtime.auth.RouteAccess;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.Responses;
 import io.actormesh.runtime.ingress.route.ErrorCase;
 import io.actormesh.runtime.policy.SessionPolicy;

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.ingress.request;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.codec.json.BoundComponents;
 import io.actormesh.runtime.contract.Operation;
@@ -12,6 +11,7 @@ import io.actormesh.runtime.ingress.route.HeaderParameter;
 import io.actormesh.runtime.ingress.route.InputLimits;
 import io.actormesh.runtime.ingress.route.Route;
 import io.actormesh.runtime.ingress.route.RouteRestrictions;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.LogThrottle;
 import java.util.Collection;
 import java.util.HashMap;

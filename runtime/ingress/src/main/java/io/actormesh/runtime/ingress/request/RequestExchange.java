@@ -2,6 +2,8 @@ package io.actormesh.runtime.ingress.request;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.auth.AuthenticatedCaller;
+import io.actormesh.runtime.auth.GuardedCall;
 import io.actormesh.runtime.call.Authorities;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.InheritedValues;
@@ -18,8 +20,6 @@ import io.actormesh.runtime.failure.LimitReached;
 import io.actormesh.runtime.failure.Phase;
 import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.grpc.GrpcStatus;
-import io.actormesh.runtime.auth.AuthenticatedCaller;
-import io.actormesh.runtime.auth.GuardedCall;
 import io.actormesh.runtime.ingress.connection.ClientAddresses;
 import io.actormesh.runtime.ingress.connection.RequestClient;
 import io.actormesh.runtime.ingress.connection.RequestSource;

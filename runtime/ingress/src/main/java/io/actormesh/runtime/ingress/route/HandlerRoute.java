@@ -1,8 +1,8 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.auth.GuardedRoute;
 import io.actormesh.runtime.contract.ContractFindings;
 import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.route.RouteTemplate.Segment;

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.ingress.route;
 
+import io.actormesh.runtime.auth.GuardedRoute;
 import io.actormesh.runtime.contract.CompositeShape.Component;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.auth.GuardedRoute;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,14 +2,14 @@ package io.actormesh.runtime.ingress.server;
 
 import static java.util.Objects.requireNonNull;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
-import io.actormesh.runtime.call.Identity;
-import io.actormesh.runtime.failure.StageFailures;
-import io.actormesh.runtime.ingress.HttpCaller;
 import io.actormesh.runtime.auth.AuthenticatedCaller;
 import io.actormesh.runtime.auth.AuthenticationResult;
 import io.actormesh.runtime.auth.CredentialRejection;
+import io.actormesh.runtime.call.Identity;
+import io.actormesh.runtime.failure.StageFailures;
+import io.actormesh.runtime.ingress.HttpCaller;
 import io.actormesh.runtime.link.InlineLane;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.LogThrottle;
 import io.actormesh.runtime.time.Threads;
 import io.actormesh.runtime.time.Timers;

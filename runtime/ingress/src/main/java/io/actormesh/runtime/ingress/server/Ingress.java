@@ -1,5 +1,8 @@
 package io.actormesh.runtime.ingress.server;
 
+import io.actormesh.runtime.auth.Authenticator;
+import io.actormesh.runtime.auth.GuardedRoute;
+import io.actormesh.runtime.auth.RuleFindings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.failure.StageFailures;
@@ -7,9 +10,6 @@ import io.actormesh.runtime.http.IngressTls;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.RouteException;
 import io.actormesh.runtime.ingress.application.PlainHandler;
-import io.actormesh.runtime.auth.Authenticator;
-import io.actormesh.runtime.auth.GuardedRoute;
-import io.actormesh.runtime.auth.RuleFindings;
 import io.actormesh.runtime.ingress.connection.ConnectionAdmission;
 import io.actormesh.runtime.ingress.http.HttpServer;
 import io.actormesh.runtime.ingress.http.HttpServerContext;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.server;
 
-import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.auth.Authenticator;
+import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.ingress.request.IngressContext;
 import io.actormesh.runtime.ingress.request.IngressWiring;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.actormesh.runtime.ingress.server;
 
+import io.actormesh.runtime.auth.GuardedRequest;
+import io.actormesh.runtime.auth.RouteAccess;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.application.ForwardedRequests;
-import io.actormesh.runtime.auth.GuardedRequest;
-import io.actormesh.runtime.auth.RouteAccess;
 import io.actormesh.runtime.ingress.connection.ForwardingHeaders;
 import io.actormesh.runtime.ingress.connection.RequestSource;
 import io.actormesh.runtime.ingress.contract.ApiDocumentRoutes;

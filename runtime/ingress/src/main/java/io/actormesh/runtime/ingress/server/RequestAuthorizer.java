@@ -2,8 +2,6 @@ package io.actormesh.runtime.ingress.server;
 
 import static io.actormesh.runtime.auth.AuthenticationResult.resolve;
 
-import io.actormesh.runtime.failure.FailureCode;
-import io.actormesh.runtime.ingress.AuthenticationScheme;
 import io.actormesh.runtime.auth.AccessRules;
 import io.actormesh.runtime.auth.AuthenticatedCaller;
 import io.actormesh.runtime.auth.AuthenticationResult;
@@ -12,6 +10,8 @@ import io.actormesh.runtime.auth.CredentialRejection;
 import io.actormesh.runtime.auth.GuardedCall;
 import io.actormesh.runtime.auth.RequestCredentials;
 import io.actormesh.runtime.auth.RouteAccess;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.ingress.AuthenticationScheme;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.ingress.problem.InvalidRequestException;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;

@@ -3,14 +3,14 @@ package io.actormesh.runtime.ingress.server;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import io.actormesh.runtime.auth.AccessRules;
+import io.actormesh.runtime.auth.RouteAccess;
 import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.ExposedRoutes;
 import io.actormesh.runtime.ingress.application.ApplicationRoutes;
 import io.actormesh.runtime.ingress.application.ForwardedRequests;
 import io.actormesh.runtime.ingress.application.HandlerTable;
 import io.actormesh.runtime.ingress.application.PlainHandlers;
-import io.actormesh.runtime.auth.AccessRules;
-import io.actormesh.runtime.auth.RouteAccess;
 import io.actormesh.runtime.ingress.contract.ApiDocumentRoutes;
 import io.actormesh.runtime.ingress.contract.ContractRoutes;
 import io.actormesh.runtime.ingress.contract.RouteCors;

@@ -1,7 +1,7 @@
 package io.actormesh.runtime.ingress.server;
 
-import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.auth.CredentialRejection;
+import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.ingress.problem.ProblemDetails;
 import io.actormesh.runtime.ingress.request.OpenStream;
 import io.actormesh.runtime.ingress.request.RequestExchange;

@@ -10,14 +10,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Supplier;
-import org.jetbrains.annotations.ApiStatus;
 
-/**
- * The operations on a node that a container such as Spring needs in addition to the API.
- *
- * @hidden
- */
-@ApiStatus.Internal
+/** The operations on a node that a container such as Spring needs in addition to the API. */
 public final class ManagedNode {
 
   private final NodeAssembly node;

@@ -8,15 +8,11 @@ import io.actormesh.runtime.state.ScheduledTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The work of a node that depends on the application clock. The test kit uses it to advance that
  * clock. Thread-safe.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class NodeSchedule {
 
   private final DurableParts durable;

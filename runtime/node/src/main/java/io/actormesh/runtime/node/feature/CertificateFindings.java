@@ -1,5 +1,10 @@
 package io.actormesh.runtime.node.feature;
 
+import io.actormesh.runtime.config.ExternalServices;
+import io.actormesh.runtime.config.FeatureSettings;
+import io.actormesh.runtime.config.Finding;
+import io.actormesh.runtime.config.Findings;
+import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.tls.ClientFiles;
 import io.actormesh.runtime.tls.CredentialFiles;
 import io.actormesh.runtime.tls.Credentials;
@@ -7,11 +12,6 @@ import io.actormesh.runtime.tls.NodeIdentities;
 import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.runtime.tls.TlsFileException;
 import io.actormesh.runtime.tls.TlsIdentity;
-import io.actormesh.runtime.config.ExternalServices;
-import io.actormesh.runtime.config.FeatureSettings;
-import io.actormesh.runtime.config.Finding;
-import io.actormesh.runtime.config.Findings;
-import io.actormesh.runtime.config.NodeSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;

@@ -1,10 +1,10 @@
 package io.actormesh.runtime.node.feature;
 
+import io.actormesh.runtime.auth.RuleFindings;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NodeSettings;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.ingress.ExposedService;
-import io.actormesh.runtime.auth.RuleFindings;
 import io.actormesh.runtime.ingress.server.Ingress;
 import io.actormesh.runtime.node.parts.FeatureHooks;
 import io.actormesh.runtime.node.parts.FeatureHooks.Phase;

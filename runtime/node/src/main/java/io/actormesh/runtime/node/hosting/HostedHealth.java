@@ -1,10 +1,10 @@
 package io.actormesh.runtime.node.hosting;
 
 import io.actormesh.membership.Registry;
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.health.HealthThreads;
 import io.actormesh.runtime.health.ServicesHealth;
 import io.actormesh.runtime.host.Host;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.node.plan.NodePlan;
 import io.actormesh.runtime.telemetry.MetricWriter;
 import java.util.List;

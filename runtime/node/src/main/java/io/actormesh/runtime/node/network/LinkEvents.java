@@ -1,11 +1,11 @@
 package io.actormesh.runtime.node.network;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
-import io.actormesh.runtime.tls.PeerIdentity;
 import io.actormesh.runtime.link.LinkPeer;
 import io.actormesh.runtime.link.LinkState;
 import io.actormesh.runtime.link.LinkStateListener;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.telemetry.LinkMetrics;
+import io.actormesh.runtime.tls.PeerIdentity;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.node.network;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.router.Endpoint;
 import io.actormesh.router.resilience.EjectionCause;
 import io.actormesh.router.resilience.EjectionListener;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;

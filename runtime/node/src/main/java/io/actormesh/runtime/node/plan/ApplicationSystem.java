@@ -9,7 +9,6 @@ import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.Behavior;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The arguments that a Pekko application passes to {@code ActorSystem.create}, apart from the
@@ -18,7 +17,6 @@ import org.jetbrains.annotations.ApiStatus;
  * @param guardian the factory of the guardian behavior, or empty if the application has none
  * @hidden
  */
-@ApiStatus.Internal
 public record ApplicationSystem(
     String name,
     Optional<Function<ServiceClients, ? extends Behavior<?>>> guardian,

@@ -2,11 +2,11 @@ package io.actormesh.runtime.node.plan;
 
 import static java.util.Objects.requireNonNull;
 
+import io.actormesh.runtime.auth.GuardedRoute;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.ingress.ExposedService;
 import io.actormesh.runtime.ingress.HandlerDeclarations;
 import io.actormesh.runtime.ingress.application.PlainHandler;
-import io.actormesh.runtime.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.request.HandlerAdmission;
 import io.actormesh.runtime.ingress.route.HandlerRoute;
 import io.actormesh.runtime.node.RouteHandler;

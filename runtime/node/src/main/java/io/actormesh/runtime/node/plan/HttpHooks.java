@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import io.actormesh.runtime.auth.GuardedRoute;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.ingress.AuthenticationScheme;
 import io.actormesh.runtime.ingress.HttpFailure;
-import io.actormesh.runtime.auth.GuardedRoute;
 import io.actormesh.runtime.ingress.openapi.MappedErrors;
 import io.actormesh.runtime.ingress.request.ApiDeclarations;
 import io.actormesh.runtime.node.HttpAuthenticator;

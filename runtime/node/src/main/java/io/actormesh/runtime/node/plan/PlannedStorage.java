@@ -2,9 +2,9 @@ package io.actormesh.runtime.node.plan;
 
 import io.actormesh.membership.cluster.ClusterTls;
 import io.actormesh.membership.database.DatabaseUse;
-import io.actormesh.runtime.tls.Credentials;
 import io.actormesh.runtime.config.StateSettings;
 import io.actormesh.runtime.state.StateStore;
+import io.actormesh.runtime.tls.Credentials;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;

@@ -1,8 +1,5 @@
 package io.actormesh.runtime.node.plan;
 
-import io.actormesh.runtime.tls.CredentialFiles;
-import io.actormesh.runtime.tls.Credentials;
-import io.actormesh.runtime.tls.TlsFileException;
 import io.actormesh.runtime.config.FeatureSettings;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
@@ -11,6 +8,9 @@ import io.actormesh.runtime.config.RemoteClusterSettings;
 import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
+import io.actormesh.runtime.tls.CredentialFiles;
+import io.actormesh.runtime.tls.Credentials;
+import io.actormesh.runtime.tls.TlsFileException;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jetbrains.annotations.ApiStatus;
 
 /**
  * The validated settings for calls to and from other clusters.
@@ -26,7 +25,6 @@ import org.jetbrains.annotations.ApiStatus;
  * @param exported the contracts of the services that this node exports to at least one cluster
  * @hidden
  */
-@ApiStatus.Internal
 public record RemoteClusterPlan(
     List<RemoteClusterSettings> clusters, Map<String, ServiceContract<?>> exported) {
 

@@ -1,9 +1,9 @@
 package io.actormesh.runtime.node.process;
 
-import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.health.HandlerDescriptions;
 import io.actormesh.runtime.host.dispatch.HandlerWatchdog;
 import io.actormesh.runtime.host.dispatch.RunningHandler;
+import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.time.Timers;
 import java.time.Duration;
 import java.util.List;

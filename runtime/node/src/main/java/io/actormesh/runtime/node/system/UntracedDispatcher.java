@@ -8,17 +8,13 @@ import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.Envelope;
 import org.apache.pekko.dispatch.MessageDispatcher;
 import org.apache.pekko.dispatch.MessageDispatcherConfigurator;
-import org.jetbrains.annotations.ApiStatus;
 import scala.jdk.javaapi.DurationConverters;
 
 /**
  * A dispatcher whose actors and streams the OpenTelemetry Java agent does not trace. The admin port
  * uses it, because Pekko HTTP would otherwise get a server span for every probe. The agent runs an
  * actor in the context in which the message was dispatched.
- *
- * @hidden
  */
-@ApiStatus.Internal
 public final class UntracedDispatcher extends MessageDispatcherConfigurator {
   private final MessageDispatcher dispatcher;
 
