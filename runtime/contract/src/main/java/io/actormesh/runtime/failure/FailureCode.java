@@ -466,7 +466,9 @@ public enum FailureCode {
       MAYBE,
       "Internal error in the mesh.",
       "Report this error as a bug, and include the log lines for the request ID."),
-  /** The step's target kept failing. See {@code docs/how-to/sagas.md#giving-up-on-a-step}. */
+  /**
+   * The step's target kept failing. See {@code docs/how-to/redeliveries.md#giving-up-on-a-step}.
+   */
   STEP_ABANDONED(
       "MESH-STEP-ABANDONED",
       500,

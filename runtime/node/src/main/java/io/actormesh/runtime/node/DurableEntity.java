@@ -194,6 +194,8 @@ public final class DurableEntity<C, E, S> {
   }
 
   /**
+   * Returns the behavior for a key, in a node or in a unit test.
+   *
    * @hidden
    */
   @ApiStatus.Internal
@@ -210,6 +212,8 @@ public final class DurableEntity<C, E, S> {
   }
 
   /**
+   * Returns the contract of the service.
+   *
    * @hidden
    */
   @ApiStatus.Internal

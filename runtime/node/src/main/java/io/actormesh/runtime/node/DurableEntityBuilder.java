@@ -186,8 +186,8 @@ public final class DurableEntityBuilder<C, E, S> {
    *
    * @hidden
    */
-  @CanIgnoreReturnValue
   @ApiStatus.Internal
+  @CanIgnoreReturnValue
   public <M extends C, R> DurableEntityBuilder<C, E, S> onStateless(
       Class<M> type, Function<M, ActorRef<R>> replyTo, Function<M, CompletionStage<R>> handler) {
     return add(

@@ -127,6 +127,8 @@ public final class Placement {
   }
 
   /**
+   * Returns a placement on every node, with labels.
+   *
    * @hidden
    */
   @ApiStatus.Internal
@@ -135,6 +137,8 @@ public final class Placement {
   }
 
   /**
+   * Returns the weight if it is in range.
+   *
    * @hidden
    */
   @ApiStatus.Internal
@@ -147,6 +151,8 @@ public final class Placement {
   }
 
   /**
+   * Returns whether the service is a singleton.
+   *
    * @hidden
    */
   @ApiStatus.Internal
@@ -155,6 +161,8 @@ public final class Placement {
   }
 
   /**
+   * Returns the load balancing weight.
+   *
    * @hidden
    */
   @ApiStatus.Internal
@@ -163,6 +171,8 @@ public final class Placement {
   }
 
   /**
+   * Returns the labels of the instances.
+   *
    * @hidden
    */
   @ApiStatus.Internal

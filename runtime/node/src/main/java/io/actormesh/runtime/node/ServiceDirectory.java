@@ -26,6 +26,8 @@ public final class ServiceDirectory {
   private final EndpointDirectory endpoints;
 
   /**
+   * Creates the directory of a node.
+   *
    * @hidden
    */
   @ApiStatus.Internal

@@ -39,6 +39,8 @@ public final class StepContext implements ServiceClients {
   private final int attempt;
 
   /**
+   * Creates the context of an attempt.
+   *
    * @hidden
    */
   @ApiStatus.Internal

@@ -73,6 +73,8 @@ public final class Workflow<S> {
   }
 
   /**
+   * Returns the timeout of an attempt of a step.
+   *
    * @hidden
    */
   @ApiStatus.Internal
@@ -81,6 +83,8 @@ public final class Workflow<S> {
   }
 
   /**
+   * Returns the contract of the service.
+   *
    * @hidden
    */
   @ApiStatus.Internal

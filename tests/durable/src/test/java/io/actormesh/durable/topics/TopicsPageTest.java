@@ -23,10 +23,12 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compiles and runs the examples in {@code docs/how-to/topics.md}. */
 @MeshTest(nodes = 2)
+@Tag("full")
 class TopicsPageTest {
 
   record OrderPlaced(String orderId, String customer) {}
