@@ -8,6 +8,8 @@ import io.actormesh.runtime.contract.Operation;
 import io.actormesh.runtime.contract.PlaceholderRef;
 import io.actormesh.runtime.contract.ReplyKind;
 import io.actormesh.runtime.contract.ServiceContract;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.Rejected;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;

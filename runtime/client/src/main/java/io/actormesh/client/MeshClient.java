@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.contract.TypeConversion;
+import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.time.Timers;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -38,7 +38,7 @@ public record ConsumerSettings(
   /** The syntax of names, which must be usable as a meshctl argument and as a URL path segment. */
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,99}");
 
-  public static final int DEFAULT_CONCURRENCY = 64;
+  private static final int DEFAULT_CONCURRENCY = 64;
   private static final int MAX_CONCURRENCY = 1024;
   private static final int DEFAULT_SLOW_SLOTS = MAX_CONCURRENCY - DEFAULT_CONCURRENCY;
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
@@ -54,6 +54,11 @@ public record ConsumerSettings(
     if (maxBatch < 1) {
       throw new IllegalArgumentException("maxBatch: " + maxBatch + " (expected: >= 1)");
     }
+  }
+
+  /** Returns the default concurrency. As a public constant, it would crash Javadoc 17. */
+  public static int defaultConcurrency() {
+    return DEFAULT_CONCURRENCY;
   }
 
   /** Returns the default settings of a consumer that the application declares. */

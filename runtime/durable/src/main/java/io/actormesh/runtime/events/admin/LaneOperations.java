@@ -32,7 +32,7 @@ record LaneOperations(ConsumerStore store, RegisteredConsumer consumer, LaneSett
 
   /** The default limits of the lanes that remain after a release has removed their declaration. */
   private static final LaneLimits UNDECLARED =
-      LaneLimits.concurrency(ConsumerSettings.DEFAULT_CONCURRENCY);
+      LaneLimits.concurrency(ConsumerSettings.defaultConcurrency());
 
   /** Serves a valid request without blocking. */
   static CompletionStage<Reply> serve(Consumers consumers, String consumer, LaneRequest request) {
