@@ -1,7 +1,9 @@
 package io.actormesh.meshctl;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +42,11 @@ final class AdminClient {
    */
   private static final String DRY_RUN_FIELD = "problems";
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  /** Reads decimals exactly, because stored events and states may contain amounts. */
+  private static final ObjectMapper JSON =
+      new ObjectMapper()
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
 
   private final AdminConnection connection;
   private final HttpClient http;

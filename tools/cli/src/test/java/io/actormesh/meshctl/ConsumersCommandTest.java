@@ -46,6 +46,17 @@ class ConsumersCommandTest {
   }
 
   @Test
+  void jsonOutputKeepsEveryDigitOfADecimal() {
+    node.on(
+        "GET /mesh/v1/consumers",
+        200,
+        "{\"consumers\":[],\"amounts\":[12345678901234567890.123456789,19.90]}");
+
+    assertThat(node.meshctl("consumers", "-o", "json").out())
+        .contains("12345678901234567890.123456789, 19.90");
+  }
+
+  @Test
   void showPrintsKeysAndErrorsWithoutControlCharacters() {
     String failures =
         """
