@@ -70,8 +70,8 @@ final class AdminErrors {
             + ": "
             + cause.getMessage()
             + "\n"
-            + "Set MESH_SECRET to the secret of the mesh, specify the CA certificate of the node with --ca,"
-            + " or use http:// if the admin port does not use TLS.");
+            + "Use http:// if the admin port has no TLS, which is the default on loopback. Otherwise, set MESH_SECRET"
+            + " to the secret of the mesh, or specify the CA certificate of the node with --ca.");
   }
 
   /** Returns the failure for a server that responds but is not the admin port of a node. */
