@@ -10,7 +10,10 @@ import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.host.FakeCall;
 import io.actormesh.runtime.host.HostFixture;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.runtime.stream.LocalProducer;
 import io.actormesh.runtime.time.Timers;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +33,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 class KeyedActorsTest {
 
@@ -61,16 +65,24 @@ class KeyedActorsTest {
   private final AtomicBoolean holdsLease = new AtomicBoolean(true);
   private final AtomicBoolean isBlocked = new AtomicBoolean();
   private final AtomicInteger lapsedChecks = new AtomicInteger();
-  private final PartitionOwnership ownership =
-      new PartitionOwnership(
-          "id",
-          new KeyedSettings(PARTITIONS, Duration.ofMillis(300), 3, 4),
-          () -> holdsLease.get() && lapsedChecks.getAndUpdate(left -> Math.max(0, left - 1)) == 0,
-          false,
-          Timers.system());
+  private PartitionOwnership ownership;
+
+  /**
+   * Selects a short idle timeout. In other tests, it would let a pause discard an actor's state.
+   */
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Passivates {}
 
   @BeforeEach
-  void serve() {
+  void serve(TestInfo test) {
+    boolean passivates = test.getTestMethod().orElseThrow().isAnnotationPresent(Passivates.class);
+    ownership =
+        new PartitionOwnership(
+            "id",
+            new KeyedSettings(PARTITIONS, passivates ? Duration.ofMillis(300) : TIMEOUT, 3, 4),
+            () -> holdsLease.get() && lapsedChecks.getAndUpdate(left -> Math.max(0, left - 1)) == 0,
+            false,
+            Timers.system());
     for (int partition = 0; partition < PARTITIONS; partition++) {
       ownership.hold(partition);
     }
@@ -260,6 +272,7 @@ class KeyedActorsTest {
   }
 
   @Test
+  @Passivates
   void passivatesIdleAndExcessActors() {
     for (String id : List.of("a", "b", "c")) {
       assertThat(add(id).awaitReply()).isEqualTo(1);
@@ -272,6 +285,7 @@ class KeyedActorsTest {
   }
 
   @Test
+  @Passivates
   void looksForIdleActorsOnlyWhileThereAreAny() {
     for (int round = 1; round <= 2; round++) {
       int passivations = round;
@@ -284,10 +298,10 @@ class KeyedActorsTest {
   }
 
   @Test
-  @SuppressWarnings("unchecked") // The reply of Follow is a Source of integers.
+  @Passivates
   void openStreamPreventsPassivationAndFailsOnMove() {
     FakeCall followed = call("follow", new Follow("followed", mesh.kit.system().deadLetters()));
-    Source<Integer, NotUsed> stream = (Source<Integer, NotUsed>) followed.await().value();
+    var stream = ((LocalProducer) followed.await().value()).open();
     CompletableFuture<Done> read =
         stream.runWith(Sink.ignore(), mesh.kit.system()).toCompletableFuture();
     assertThat(add("other").awaitReply()).isEqualTo(1);
