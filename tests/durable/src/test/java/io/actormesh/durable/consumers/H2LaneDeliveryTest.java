@@ -8,7 +8,7 @@ class H2LaneDeliveryTest extends LaneDeliveryContract {
 
   @Override
   String startDatabase() {
-    return "jdbc:h2:mem:delivery;DB_CLOSE_DELAY=-1;CASE_INSENSITIVE_IDENTIFIERS=TRUE";
+    return "jdbc:h2:mem:lane-delivery;DB_CLOSE_DELAY=-1;CASE_INSENSITIVE_IDENTIFIERS=TRUE";
   }
 
   @Override
