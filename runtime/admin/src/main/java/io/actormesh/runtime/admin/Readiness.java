@@ -48,7 +48,7 @@ final class Readiness {
   void writeMetrics(MetricWriter out) {
     out.gauge(
         "mesh_node_ready",
-        "1 if `/health/ready` succeeds. Each scrape runs the readiness checks.",
+        "Whether `/health/ready` succeeds. Each scrape runs the readiness checks.",
         ready);
     out.gauges(
         "mesh_node_warnings",

@@ -140,7 +140,7 @@ public final class ServicesHealth implements AutoCloseable {
         .with("check", check.name())
         .gauge(
             "mesh_health_check_passing",
-            "1 if a health check of a service is passing.",
+            "Whether a health check of a service is passing.",
             check.assessment().healthy());
   }
 

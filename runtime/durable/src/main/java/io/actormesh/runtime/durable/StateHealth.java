@@ -200,7 +200,7 @@ public final class StateHealth {
   private void writeMetrics(StateDatabase.PoolStats pool, MetricWriter out) {
     out.gauge(
         "mesh_state_database_up",
-        "1 if the last health check of the database succeeded.",
+        "Whether the last health check of the database succeeded.",
         problem == null);
     out.gauges(
         "mesh_state_connections",

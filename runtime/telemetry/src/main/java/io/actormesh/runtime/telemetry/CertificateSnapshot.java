@@ -20,7 +20,7 @@ public record CertificateSnapshot(Instant expiry, long reloads, boolean stale) {
         expiry.getEpochSecond());
     out.gauge(
         "mesh_ingress_certificate_stale",
-        "1 if the certificate files have changed but could not be loaded.",
+        "Whether the certificate files have changed but could not be loaded.",
         stale);
     out.counter(
         "mesh_ingress_certificate_reloads",

@@ -25,7 +25,7 @@ public record LinkSnapshot(
       out.with("state", each)
           .gauge(
               "mesh_link_state",
-              "1 for the current state of the link to a peer: `CONNECTING`, `UP`, `SILENT`, `DRAINING`, `DOWN` or `CLOSED`.",
+              "The value is 1 for the current state of the link to a peer: `CONNECTING`, `UP`, `SILENT`, `DRAINING`, `DOWN` or `CLOSED`.",
               each.equals(state));
     }
     out.counter("mesh_link_connects", "Number of connections established to a peer.", connects);

@@ -39,7 +39,7 @@ record ArbiterFeature(Membership membership) implements Feature {
                   out ->
                       out.gauge(
                           "mesh_cluster_arbiter_up",
-                          "1 if the arbiter would let this node continue the mesh alone. Absent without an arbiter.",
+                          "Whether the arbiter would let this node continue the mesh alone. Absent without an arbiter.",
                           arbiter.isEffective()));
             });
   }

@@ -82,7 +82,7 @@ record IngressFeature(
           out ->
               out.gauge(
                   "mesh_ingress_routes_stale",
-                  "1 if the latest reload of the routes has failed. The previous routes stay in use.",
+                  "Whether the latest reload of the routes has failed. The previous routes stay in use.",
                   ports.reloadFailure != null));
     }
   }

@@ -93,7 +93,7 @@ record MeshFeature(
     long reachable = view.members().stream().filter(member -> member.reachable()).count();
     out.gauge(
         "mesh_cluster_majority",
-        "1 if this node is part of a majority of its mesh.",
+        "Whether this node is part of a majority of its mesh.",
         view.selfMember().isPresent() && !membership.lacksMajority());
     out.gauges(
         "mesh_cluster_members",
@@ -102,7 +102,7 @@ record MeshFeature(
         Map.of("reachable", reachable, "unreachable", view.members().size() - reachable));
     out.gauge(
         "mesh_cluster_duplicate",
-        "1 if this node detects a second mesh with the same name.",
+        "Whether this node detects a second mesh with the same name.",
         membership.detectsDuplicateMesh());
   }
 
@@ -120,7 +120,7 @@ record MeshFeature(
               credentials.current().expiry().orElseThrow().getEpochSecond());
           out.gauge(
               "mesh_cluster_certificate_stale",
-              "1 if the certificate files have changed but could not be loaded.",
+              "Whether the certificate files have changed but could not be loaded.",
               credentials.isStale());
           out.counter(
               "mesh_cluster_certificate_reloads",

@@ -39,7 +39,7 @@ record StreamQuotaFeature(Membership membership, QuotaNode quotas, StreamThrottl
         quota.granted());
     out.gauge(
         "mesh_stream_quota_conflict",
-        "1 while another node declares a different rate or burst.",
+        "Whether another node declares a different rate or burst.",
         !quota.warnings().isEmpty());
   }
 }

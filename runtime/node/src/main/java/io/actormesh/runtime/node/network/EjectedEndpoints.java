@@ -64,7 +64,7 @@ public final class EjectedEndpoints {
                 all.stream().filter(endpoint -> endpoint.ejection().ejected()).count());
             out.gauge(
                 "mesh_panic",
-                "1 if ejections are ignored because too many endpoints are failing.",
+                "Whether ejections are ignored because too many endpoints are failing.",
                 route.isInPanicMode(ticker.nowNanos()));
           }
         });
