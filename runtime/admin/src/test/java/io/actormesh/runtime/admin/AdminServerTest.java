@@ -518,7 +518,7 @@ class AdminServerTest {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
       socket.setSoTimeout(20_000);
       String partialRequest =
-          "POST /mesh/v1/nodes HTTP/1.1\r\nHost: n1\r\nContent-Length: 2000000\r\n\r\nbegin";
+          "POST /mesh/v1/nodes HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2000000\r\n\r\nbegin";
       socket.getOutputStream().write(partialRequest.getBytes(UTF_8));
       String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
       assertThat(response).startsWith("HTTP/1.1 405 ").contains("Connection: close");
@@ -611,10 +611,10 @@ class AdminServerTest {
       String requests =
           """
           GET //mesh/v1/services HTTP/1.1
-          Host: n1
+          Host: localhost
 
           POST /mesh/v1/nodes HTTP/1.1
-          Host: n1
+          Host: localhost
           Transfer-Encoding: chunked
 
           2
@@ -622,10 +622,10 @@ class AdminServerTest {
           0
 
           HEAD /missing HTTP/1.1
-          Host: n1
+          Host: localhost
 
           GET /health/live HTTP/1.1
-          Host: n1
+          Host: localhost
 
           """
               .replace("\n", "\r\n");
