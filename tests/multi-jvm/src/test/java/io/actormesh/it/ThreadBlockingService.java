@@ -4,8 +4,7 @@ import io.actormesh.runtime.client.ServiceClient;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.node.MeshNode;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
+import io.actormesh.runtime.node.assembly.StartedNode;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -69,15 +68,7 @@ public final class ThreadBlockingService {
    * Returns the event loops, which only the callbacks of an inline client could otherwise block.
    */
   private static LinkLoops loopsOf(MeshNode node) {
-    try {
-      Field parts = MeshNode.class.getDeclaredField("parts");
-      Method loops = parts.getType().getDeclaredMethod("loops");
-      parts.setAccessible(true);
-      loops.setAccessible(true);
-      return (LinkLoops) loops.invoke(parts.get(node));
-    } catch (ReflectiveOperationException e) {
-      throw new LinkageError("Failed to find the node's event loops", e);
-    }
+    return StartedNode.of(node).parts().loops();
   }
 
   private static void occupy(MeshNode node, Occupy occupy) {
