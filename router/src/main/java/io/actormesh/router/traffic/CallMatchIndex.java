@@ -2,6 +2,7 @@ package io.actormesh.router.traffic;
 
 import io.actormesh.router.CallAttribute;
 import io.actormesh.router.RoutedCall;
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -20,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the rules that may match a call, in their order and without visiting the others. Each rule
- * is indexed by the values of one condition, so the caller must still test a candidate.
- * Thread-safe.
+ * is indexed by the values of one condition, and the rules that share a value are indexed again by
+ * their remaining conditions. That ends at a single rule, so the caller must still test a
+ * candidate. Thread-safe.
  *
  * @hidden
  */
@@ -36,18 +38,54 @@ public final class CallMatchIndex {
 
   private static final int MAX_NODE_INDEXES = 1024;
 
-  /** The ascending positions of the rules that accept each value of an attribute, or any value. */
-  private record Column(CallAttribute attribute, Map<String, List<Integer>> positions) {
-    int first(RoutedCall call, int from) {
+  /** The rules that accept each value of an attribute, or any value. */
+  private record Column(CallAttribute attribute, Map<String, Bucket> buckets) {
+    int first(int from, RoutedCall call, @Nullable String route, List<String> routes) {
       String value = CallMatch.stringValue(attribute.of(call));
-      int exact = CallMatchIndex.first(positions.get(value), from);
+      int exact = Bucket.first(buckets.get(value), from, call, route, routes);
       return value.isEmpty()
           ? exact
-          : Math.min(exact, CallMatchIndex.first(positions.get(CallMatch.PRESENT), from));
+          : Math.min(
+              exact, Bucket.first(buckets.get(CallMatch.PRESENT), from, call, route, routes));
     }
 
     boolean requiresHeader() {
-      return attribute.kind() == CallAttribute.Kind.HEADER && !positions.containsKey("");
+      return attribute.kind() == CallAttribute.Kind.HEADER && !buckets.containsKey("");
+    }
+  }
+
+  /** The rules that accept one value of a condition, each without that condition. */
+  private static final class Bucket {
+    final List<Rule> rules = new ArrayList<>(1);
+
+    /**
+     * The index of the rules. It is built on first use and can be collected, because the number of
+     * indexes is the product of the numbers of values in a rule's conditions.
+     */
+    private volatile @Nullable SoftReference<CallMatchIndex> index;
+
+    static int first(
+        @Nullable Bucket bucket,
+        int from,
+        RoutedCall call,
+        @Nullable String route,
+        List<String> routes) {
+      if (bucket == null) {
+        return END;
+      }
+      return bucket.rules.size() == 1
+          ? firstOf(bucket.rules, from)
+          : bucket.index().search(from, call, route, routes);
+    }
+
+    private CallMatchIndex index() {
+      SoftReference<CallMatchIndex> reference = index;
+      CallMatchIndex current = reference == null ? null : reference.get();
+      if (current == null) {
+        current = new CallMatchIndex(rules);
+        index = new SoftReference<>(current);
+      }
+      return current;
     }
   }
 
@@ -58,6 +96,11 @@ public final class CallMatchIndex {
     boolean accepts(Predicate<String> node) {
       return groups.isEmpty() || groups.stream().anyMatch(node);
     }
+
+    Rule without(Condition indexed) {
+      return new Rule(
+          position, conditions.stream().filter(each -> !each.equals(indexed)).toList(), groups);
+    }
   }
 
   private final List<Rule> rules;
@@ -66,8 +109,8 @@ public final class CallMatchIndex {
   /** The indexes of the rules that accept the groups of each calling node. */
   private final Map<Predicate<String>, CallMatchIndex> byNode = new ConcurrentHashMap<>();
 
-  private final List<Integer> unindexed = new ArrayList<>();
-  private final Map<String, List<Integer>> byRoute = new HashMap<>();
+  private final List<Rule> unconditional = new ArrayList<>();
+  private final Map<String, Bucket> byRoute = new HashMap<>();
   private final Map<String, Column> byHeader = new HashMap<>();
   private final Column[] headerColumns;
   private final Column[] otherColumns;
@@ -90,10 +133,10 @@ public final class CallMatchIndex {
     this.dependsOnGroups = rules.stream().anyMatch(rule -> !rule.groups().isEmpty());
     Map<Condition, Integer> uses = new HashMap<>();
     rules.forEach(rule -> rule.conditions().forEach(each -> uses.merge(each, 1, Integer::sum)));
-    Map<CallAttribute, Map<String, List<Integer>>> byAttribute = new HashMap<>();
+    Map<CallAttribute, Map<String, Bucket>> byAttribute = new HashMap<>();
     for (Rule rule : rules) {
       if (rule.conditions().isEmpty()) {
-        unindexed.add(rule.position());
+        unconditional.add(rule);
         continue;
       }
       Condition rarest =
@@ -101,19 +144,20 @@ public final class CallMatchIndex {
               rule.conditions(),
               Comparator.<Condition>comparingInt(each -> uses.getOrDefault(each, 0))
                   .thenComparing(each -> each.values().contains(CallMatch.PRESENT)));
-      Map<String, List<Integer>> positions =
+      Map<String, Bucket> buckets =
           rarest
               .attribute()
               .map(attribute -> byAttribute.computeIfAbsent(attribute, any -> new HashMap<>()))
               .orElse(byRoute);
+      Rule rest = rule.without(rarest);
       for (String value : rarest.values()) {
-        positions.computeIfAbsent(value, any -> new ArrayList<>(1)).add(rule.position());
+        buckets.computeIfAbsent(value, any -> new Bucket()).rules.add(rest);
       }
     }
     List<Column> others = new ArrayList<>();
     byAttribute.forEach(
-        (attribute, positions) -> {
-          Column column = new Column(attribute, positions);
+        (attribute, buckets) -> {
+          Column column = new Column(attribute, buckets);
           if (column.requiresHeader()) {
             byHeader.put(attribute.name(), column);
           } else {
@@ -161,51 +205,57 @@ public final class CallMatchIndex {
     return index;
   }
 
-  private int search(
-      int from, RoutedCall call, @Nullable String route, List<String> operationRoutes) {
-    int next = Math.min(first(unindexed, from), first(otherColumns, call, from));
-    Collection<String> headers = headerColumns.length > FEW_HEADERS ? call.headerNames() : null;
-    if (headers == null) {
-      next = Math.min(next, first(headerColumns, call, from));
-    } else {
-      for (String name : headers) {
-        Column column = byHeader.get(name);
-        next = column == null ? next : Math.min(next, column.first(call, from));
-      }
+  private int search(int from, RoutedCall call, @Nullable String route, List<String> routes) {
+    int next = firstOf(unconditional, from);
+    for (Column column : otherColumns) {
+      next = Math.min(next, column.first(from, call, route, routes));
     }
-    if (!byRoute.isEmpty()) {
-      next = Math.min(next, first(byRoute.get(route == null ? "" : route), from));
-      next = route == null ? next : Math.min(next, first(byRoute.get(CallMatch.PRESENT), from));
-      for (int i = 0; i < operationRoutes.size(); i++) {
-        next = Math.min(next, first(byRoute.get(operationRoutes.get(i)), from));
-      }
-    }
-    return next;
+    next = Math.min(next, searchHeaders(from, call, route, routes));
+    return byRoute.isEmpty() ? next : Math.min(next, searchRoutes(from, call, route, routes));
   }
 
-  private static int first(Column[] columns, RoutedCall call, int from) {
+  private int searchHeaders(
+      int from, RoutedCall call, @Nullable String route, List<String> routes) {
     int next = END;
-    for (Column column : columns) {
-      next = Math.min(next, column.first(call, from));
+    Collection<String> names = headerColumns.length > FEW_HEADERS ? call.headerNames() : null;
+    if (names == null) {
+      for (Column column : headerColumns) {
+        next = Math.min(next, column.first(from, call, route, routes));
+      }
+      return next;
+    }
+    for (String name : names) {
+      Column column = byHeader.get(name);
+      next = column == null ? next : Math.min(next, column.first(from, call, route, routes));
     }
     return next;
   }
 
-  private static int first(@Nullable List<Integer> positions, int from) {
-    if (positions == null) {
-      return END;
+  private int searchRoutes(int from, RoutedCall call, @Nullable String route, List<String> routes) {
+    int next = Bucket.first(byRoute.get(route == null ? "" : route), from, call, route, routes);
+    if (route != null) {
+      next =
+          Math.min(next, Bucket.first(byRoute.get(CallMatch.PRESENT), from, call, route, routes));
     }
-    // Collections.binarySearch would box the key.
+    for (int i = 0; i < routes.size(); i++) {
+      next = Math.min(next, Bucket.first(byRoute.get(routes.get(i)), from, call, route, routes));
+    }
+    return next;
+  }
+
+  /** Returns the lowest position of a rule at or after {@code from}, or {@link #END}. */
+  private static int firstOf(List<Rule> rules, int from) {
+    // Collections.binarySearch would allocate a key.
     int low = 0;
-    int high = positions.size();
+    int high = rules.size();
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (positions.get(middle) < from) {
+      if (rules.get(middle).position() < from) {
         low = middle + 1;
       } else {
         high = middle;
       }
     }
-    return low < positions.size() ? positions.get(low) : END;
+    return low < rules.size() ? rules.get(low).position() : END;
   }
 }

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
@@ -169,6 +170,27 @@ class CallMatchIndexTest {
 
     assertThat(candidates(index, new Call("ann", "t500", null, "GET /7", List.of(), null)))
         .containsExactly(15, 1000);
+  }
+
+  @Test
+  void visitsOneRuleOfAGridInAnyOrder() {
+    List<Rule> rules = new ArrayList<>();
+    for (int i = 0; i < 8000; i++) {
+      var when =
+          Map.of(
+              attribute("identity"),
+              Set.of("u" + i % 20, "admin" + i % 20),
+              attribute("header:t"),
+              Set.of("t" + i / 20 % 20));
+      rules.add(new Rule(new CallMatch(when), Set.of("GET /" + i / 400)));
+    }
+    Rule wanted = rules.get(3 * 400 + 5 * 20 + 7);
+    Collections.shuffle(rules, new Random(1));
+    var index = new CallMatchIndex(rules, Rule::when, Rule::routes);
+
+    assertThat(candidates(index, new Call("u7", "t5", null, "GET /3", List.of(), null)))
+        .containsExactly(rules.indexOf(wanted));
+    assertThat(candidates(index, new Call("u7", "t5", null, "GET /20", List.of(), null))).isEmpty();
   }
 
   @Test
