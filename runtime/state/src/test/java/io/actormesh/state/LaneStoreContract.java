@@ -234,6 +234,33 @@ abstract class LaneStoreContract extends ConsumerStoreContract {
   }
 
   @Test
+  void claimedEventsAreFetchedAndDecodedOnceForAllConsumersExceptInARetry() throws Exception {
+    RegisteredConsumer other = db.register(name + "-other", source, false);
+    var unused = listenTwice();
+    add("lane", "a", "b");
+    db.fill(source.persistenceId("a"), 2, 2, 10);
+    for (String key : List.of("a", "b")) {
+      // Both consumers have read the event before, to find its lane.
+      assertThat(db.pending(consumer, key)).isEqualTo(db.pending(other, key));
+      lanes.assign(other, List.of(new Assignment(key, 1, "lane", false)));
+    }
+    List<Claim> claims = lanes.claim(other, List.of(all("lane")), TWO, MINUTE).get(0).claims();
+    Claim retried = claims.get(keys(claims).indexOf("b"));
+    assertThat(lanes.finish(other, List.of(failed(retried, 1, Duration.ZERO)))).isEmpty();
+    clock.advance(Duration.ofSeconds(1));
+
+    var first = lanes.events(consumer, claim("lane"));
+    var second = lanes.events(other, claims.stream().filter(it -> !it.equals(retried)).toList());
+    var retry =
+        lanes.events(other, lanes.claim(other, List.of(all("lane")), TWO, MINUTE).get(0).claims());
+
+    assertThat(second.get("a")).hasSize(2).isEqualTo(first.get("a"));
+    assertThat(second.get("a").get(0).payload().get())
+        .isSameAs(first.get("a").get(0).payload().get());
+    assertThat(retry.get("b")).hasSize(1).isNotEqualTo(first.get("b"));
+  }
+
+  @Test
   void largeEventsAreNotReadInABatch() throws Exception {
     add("lane", "small", "large");
     db.fill(source.persistenceId("large"), 2, 2, 20_000);

@@ -165,24 +165,6 @@ abstract class PendingEventsContract extends ConsumerStoreContract {
     assertThat(db.keys(consumer)).containsExactly("b");
   }
 
-  /** Adds two listeners, and returns the list that receives the events of both. */
-  private List<StoredEvent> listenTwice() {
-    List<StoredEvent> seen = new CopyOnWriteArrayList<>();
-    ConsumerStore.Listener listener =
-        new ConsumerStore.Listener() {
-          @Override
-          public void onCommitted(List<StoredEvent> events, boolean contiguous) {
-            seen.addAll(events);
-          }
-
-          @Override
-          public void onErased(String key) {}
-        };
-    var unusedFirst = store.listen(source, listener);
-    var unusedSecond = store.listen(source, listener);
-    return seen;
-  }
-
   @Test
   void commitIsDecodedOnceUnlessItsValueIsMutable() throws Exception {
     List<StoredEvent> seen = listenTwice();
@@ -209,6 +191,22 @@ abstract class PendingEventsContract extends ConsumerStoreContract {
     assertThat(second.get(0).payload().get()).isSameAs(first.get(1).payload().get());
     assertThat(store.events(consumer, "a", first.get(3).position(), 1).get(0))
         .isSameAs(second.get(3));
+  }
+
+  @Test
+  void largeEventOfALaneIsSharedButThatOfARetryIsNot() throws Exception {
+    RegisteredConsumer consumer = fromNow();
+    RegisteredConsumer other = db.register(name + "-other", source, false);
+    var unused = listenTwice();
+    db.fill(source.persistenceId("a"), 1, 2, 20_000);
+
+    StoredEvent first = store.events(consumer, "a", EventPosition.START, 1).get(0);
+
+    assertThat(store.eventForRetry(other, "a"))
+        .singleElement()
+        .isNotSameAs(first)
+        .returns(first.position(), StoredEvent::position);
+    assertThat(store.events(other, "a", EventPosition.START, 1)).singleElement().isSameAs(first);
   }
 
   @Test

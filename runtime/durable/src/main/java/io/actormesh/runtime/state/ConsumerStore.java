@@ -140,6 +140,12 @@ public interface ConsumerStore {
    */
   List<StoredEvent> events(RegisteredConsumer consumer, String key, EventPosition after, int limit);
 
+  /**
+   * Acts like {@link #events} for the lowest pending event alone, but never reuses what another
+   * consumer has read, because an operator may have repaired the event.
+   */
+  List<StoredEvent> eventForRetry(RegisteredConsumer consumer, String key);
+
   /** Acknowledges events. The list contains each key at most once. */
   void acknowledge(RegisteredConsumer consumer, List<Acknowledgement> acknowledgements);
 

@@ -59,7 +59,7 @@ public final class JdbcConsumerStore implements ConsumerStore {
   private final PostgresWarnings warnings;
   private final PositionCheck positions;
   private final PendingKeys keys;
-  private final PendingEvents events;
+  private final SharedReads events;
   private final Acknowledgements acknowledgements;
   private final Backlogs backlogs;
   private final WorkflowIndex workflows;
@@ -87,7 +87,9 @@ public final class JdbcConsumerStore implements ConsumerStore {
     this.tables = new ConsumerTables(database, journal, settings);
     this.keys = new PendingKeys(database);
     this.registrar = new Registrar(writers, new Backfill(database, journal, keys), clock);
-    this.events = new PendingEvents(database, journal, SerializationExtension.get(system));
+    this.listeners = CommitListeners.of(system);
+    var pending = new PendingEvents(database, journal, SerializationExtension.get(system));
+    this.events = new SharedReads(pending, listeners, this::run);
     this.acknowledgements = new Acknowledgements(database, journal);
     this.redeliveries = new Redeliveries(journal, clock);
     this.warnings = PostgresWarnings.of(system);
@@ -97,7 +99,6 @@ public final class JdbcConsumerStore implements ConsumerStore {
         new JdbcWorkflowIndex(database, clock, this::runUpgraded, signals.inspection());
     this.lanes = new JdbcLaneStore(database, clock, this::runUpgraded, events, acknowledgements);
     this.cleanUp = new ConsumerCleanUp(database, journal, writers, clock);
-    this.listeners = CommitListeners.of(system);
   }
 
   @Override
@@ -155,20 +156,12 @@ public final class JdbcConsumerStore implements ConsumerStore {
   @Override
   public List<StoredEvent> events(
       RegisteredConsumer consumer, String key, EventPosition after, int limit) {
-    String id = consumer.source().persistenceId(key);
-    int consumers = listeners.count(id);
-    // A retry reads its single event again, because an operator may have repaired it.
-    if (consumers < 2 || (limit == 1 && after.equals(EventPosition.START))) {
-      return run(connection -> events.read(connection, consumer, key, after, limit, null));
-    }
-    return listeners
-        .pages()
-        .read(
-            id,
-            consumer.id(),
-            consumers,
-            known ->
-                run(connection -> events.read(connection, consumer, key, after, limit, known)));
+    return events.page(consumer, key, after, limit);
+  }
+
+  @Override
+  public List<StoredEvent> eventForRetry(RegisteredConsumer consumer, String key) {
+    return events.retry(consumer, key);
   }
 
   @Override

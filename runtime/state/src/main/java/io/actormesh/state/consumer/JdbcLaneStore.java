@@ -53,7 +53,7 @@ final class JdbcLaneStore implements LaneStore {
   private final Database database;
   private final InstantSource clock;
   private final Runner runner;
-  private final PendingEvents events;
+  private final SharedReads events;
   private final LaneTable table;
   private final LaneRows rows;
   private final LaneClaims claims;
@@ -64,7 +64,7 @@ final class JdbcLaneStore implements LaneStore {
       Database database,
       InstantSource clock,
       Runner runner,
-      PendingEvents events,
+      SharedReads events,
       Acknowledgements acknowledgements) {
     this.database = database;
     this.clock = clock;
@@ -112,8 +112,7 @@ final class JdbcLaneStore implements LaneStore {
 
   @Override
   public Map<String, List<StoredEvent>> events(RegisteredConsumer consumer, List<Claim> all) {
-    List<PendingKey> keys = all.stream().map(Claim::pending).toList();
-    return runner.run(connection -> events.readSmall(connection, consumer, keys));
+    return events.claimed(consumer, all.stream().map(Claim::pending).toList());
   }
 
   @Override

@@ -62,15 +62,22 @@ final class PendingEvents {
           + (" (SELECT greatest(first_number, " + START + ")" + FIRST_ROW)
           + " ORDER BY {persistenceId}, {sequenceNumber} LIMIT ?7";
 
-  /** The query for two events, with the columns of {@link #SELECT}. A large payload is null. */
+  /** The size up to which a payload arrives with its claim. */
+  private static final int SMALL_BYTES = 16384;
+
+  /**
+   * The query for two events, with the columns of {@link #SELECT}. It omits large payloads, and
+   * those of the events {@code ?3} to {@code ?4}.
+   */
   private static final String SELECT_SMALL =
-      """
-      SELECT {sequenceNumber}, {writer}, {writeTimestamp}, {eventSerId}, {eventSerManifest},
-          CASE WHEN octet_length({eventPayload}) <= 16384 THEN {eventPayload} END, {persistenceId},
-          {adapterManifest}, {metaSerId}, {metaSerManifest}, {metaPayload}
-        FROM {event_journal} WHERE {persistenceId} = ?1 AND {sequenceNumber} >= ?2
-        ORDER BY {persistenceId}, {sequenceNumber} LIMIT 2\
-      """;
+      "SELECT {sequenceNumber}, {writer}, {writeTimestamp}, {eventSerId}, {eventSerManifest},"
+          + (" CASE WHEN octet_length({eventPayload}) <= " + SMALL_BYTES)
+          + " AND ({sequenceNumber} NOT BETWEEN ?3 AND ?4"
+          + (" OR {eventSerId} = " + Tombstones.SERIALIZER + ") THEN {eventPayload} END,")
+          + " {persistenceId}, {adapterManifest}, {metaSerId}, {metaSerManifest}, {metaPayload},"
+          + " octet_length({eventPayload})"
+          + " FROM {event_journal} WHERE {persistenceId} = ?1 AND {sequenceNumber} >= ?2"
+          + " ORDER BY {persistenceId}, {sequenceNumber} LIMIT 2";
 
   private static final int PAGE_BYTES = 1 << 20;
 
@@ -87,7 +94,8 @@ final class PendingEvents {
   private final Serialization serialization;
 
   PendingEvents(Database database, SqlTemplate journal, Serialization serialization) {
-    this.selectSmall = EachRow.query(database, "varchar bigint", journal.expand(SELECT_SMALL));
+    this.selectSmall =
+        EachRow.query(database, "varchar bigint bigint bigint", journal.expand(SELECT_SMALL));
     this.select = new NumberedSql(journal.expand(SELECT));
     this.selectLimited =
         new NumberedSql(
@@ -130,52 +138,76 @@ final class PendingEvents {
         : read(connection, consumer, key, after, limit, Collections.emptyNavigableMap());
   }
 
-  /** Implements {@link LaneStore#events}. */
+  /**
+   * Implements {@link LaneStore#events}, but returns the events by persistence ID.
+   *
+   * @param known the consecutive events that the result may reuse, for each persistence ID whose
+   *     events other consumers will receive
+   */
   Map<String, List<StoredEvent>> readSmall(
-      Connection connection, RegisteredConsumer consumer, List<PendingKey> keys)
+      Connection connection,
+      EventSource source,
+      List<PendingKey> keys,
+      Map<String, NavigableMap<Long, StoredEvent>> known)
       throws SQLException {
-    EventSource source = consumer.source();
-    List<Object[]> starts =
-        keys.stream().map(it -> new Object[] {source.persistenceId(it.key()), it.first()}).toList();
+    List<String> ids = keys.stream().map(it -> source.persistenceId(it.key())).toList();
+    List<Object[]> starts = new ArrayList<>();
+    for (int i = 0; i < keys.size(); i++) {
+      NavigableMap<Long, StoredEvent> reusable = known.get(ids.get(i));
+      starts.add(
+          new Object[] {ids.get(i), keys.get(i).first(), firstOf(reusable), lastOf(reusable)});
+    }
     Jdbc.RowReader<Optional<StoredEvent>> reader =
-        row ->
-            row.getBytes(6) == null
-                ? Optional.empty()
-                : Optional.of(toEvent(row, source.keyOf(row.getString(7)), false));
+        row -> {
+          String id = row.getString(7);
+          return row.getLong(12) > SMALL_BYTES
+              ? Optional.empty()
+              : Optional.ofNullable(findEvent(row, source.keyOf(id), known.get(id)));
+        };
     Map<String, List<StoredEvent>> events = new HashMap<>();
     Set<String> omitted = new HashSet<>();
     for (EachRow.Result<Optional<StoredEvent>> row : selectSmall.read(connection, starts, reader)) {
-      PendingKey pending = keys.get(row.index());
-      List<StoredEvent> page = events.computeIfAbsent(pending.key(), key -> new ArrayList<>());
+      String id = ids.get(row.index());
+      long first = keys.get(row.index()).first();
+      List<StoredEvent> page = events.computeIfAbsent(id, any -> new ArrayList<>());
       row.value()
-          .filter(event -> !page.isEmpty() || event.sequenceNumber() == pending.first())
-          .ifPresentOrElse(page::add, () -> omitted.add(pending.key()));
+          .filter(event -> !page.isEmpty() || event.sequenceNumber() == first)
+          .ifPresentOrElse(page::add, () -> omitted.add(id));
     }
     events.keySet().removeAll(omitted);
     return events;
   }
 
-  private Row toRow(ResultSet row, String key, @Nullable NavigableMap<Long, StoredEvent> known)
+  /** Returns a row's event, or null if its payload was omitted for a different event in memory. */
+  private @Nullable StoredEvent findEvent(
+      ResultSet row, String key, @Nullable NavigableMap<Long, StoredEvent> known)
       throws SQLException {
-    long number = row.getLong(1);
     if (known == null || !isOmitted(row, known)) {
-      return new Row(toEvent(row, key, known != null), number, row.getLong(7));
+      return toEvent(row, key, known != null);
     }
-    StoredEvent event = known.get(number);
+    StoredEvent event = known.get(row.getLong(1));
     boolean same =
         event != null
             && event.key().equals(key)
             && event.writer().equals(row.getString(2))
             && event.time().toEpochMilli() == row.getLong(3)
             && event.size() == row.getInt(12);
-    return new Row(same ? event : null, number, row.getLong(7));
+    return same ? event : null;
+  }
+
+  private static long firstOf(@Nullable NavigableMap<Long, StoredEvent> known) {
+    return known == null || known.isEmpty() ? 0 : known.firstKey();
+  }
+
+  private static long lastOf(@Nullable NavigableMap<Long, StoredEvent> known) {
+    return known == null || known.isEmpty() ? -1 : known.lastKey();
   }
 
   private static boolean isOmitted(ResultSet row, NavigableMap<Long, StoredEvent> known)
       throws SQLException {
     long number = row.getLong(1);
-    return known.floorKey(number) != null
-        && number <= known.lastKey()
+    return number >= firstOf(known)
+        && number <= lastOf(known)
         && row.getInt(4) != Tombstones.SERIALIZER;
   }
 
@@ -205,7 +237,7 @@ final class PendingEvents {
     return Jdbc.query(
         connection,
         sql.text(),
-        row -> toRow(row, key, known),
+        row -> new Row(findEvent(row, key, known), row.getLong(1), row.getLong(7)),
         sql.arguments(
             consumer.id(),
             source.partitionOf(key),
@@ -214,8 +246,8 @@ final class PendingEvents {
             after.sequenceNumber(),
             after.writer(),
             limit,
-            known == null || known.isEmpty() ? 0L : known.firstKey(),
-            known == null || known.isEmpty() ? -1L : known.lastKey()));
+            firstOf(known),
+            lastOf(known)));
   }
 
   private static IllegalStateException missing(

@@ -4,12 +4,16 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.state.ByteBoundedMap;
 import io.actormesh.runtime.state.StoredEvent;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
 /**
@@ -25,11 +29,14 @@ public final class SharedPages {
   /** The estimated heap size of an event in bytes, without its payload. */
   private static final int EVENT_OVERHEAD = 400;
 
-  /** Consecutive events of one entity. Its own lock guards it. */
+  /** Consecutive events of one entity. */
   private static final class Window {
+    /** Guards the other fields, and is held during a query. */
+    final Lock lock = new ReentrantLock();
+
     final NavigableMap<Long, StoredEvent> events = new TreeMap<>();
 
-    /** The last sequence number that each consumer has read. */
+    /** The last sequence number that each consumer has read since the latest fetch. */
     final Map<Integer, Long> positions = new HashMap<>();
 
     long filledAt;
@@ -38,6 +45,10 @@ public final class SharedPages {
     void add(StoredEvent event) {
       StoredEvent replaced = events.put(event.sequenceNumber(), event);
       bytes += sizeOf(event) - (replaced == null ? 0 : sizeOf(replaced));
+      if (!event.equals(replaced)) {
+        // A consumer with lanes reads an event again, so an earlier read does not count.
+        positions.clear();
+      }
     }
 
     void removeUpTo(long sequenceNumber) {
@@ -77,32 +88,86 @@ public final class SharedPages {
       int consumerId,
       int consumers,
       Function<NavigableMap<Long, StoredEvent>, List<StoredEvent>> query) {
-    Window window = windows.getOrAdd(persistenceId, 0, Window::new);
-    synchronized (window) {
-      long now = ticker.nowNanos();
-      if (now - window.filledAt > MAX_AGE_NANOS) {
-        window.removeUpTo(Long.MAX_VALUE);
-      }
+    Window window = lock(persistenceId);
+    try {
       List<StoredEvent> page = query.apply(window.events);
-      if (!page.isEmpty()) {
-        long last = page.get(page.size() - 1).sequenceNumber();
-        if (!window.adjoins(page.get(0).sequenceNumber(), last)) {
-          window.removeUpTo(Long.MAX_VALUE);
-          window.filledAt = now;
-        }
-        page.forEach(window::add);
-        window.positions.put(consumerId, last);
-      }
-      if (window.positions.size() >= consumers) {
-        window.removeUpTo(Collections.min(window.positions.values()));
-      }
-      while (window.bytes > maxWindowBytes) {
-        window.removeUpTo(window.events.firstKey());
-      }
-      // An empty window stays, because other consumers may be waiting for its lock.
-      windows.put(persistenceId, window, window.bytes);
+      update(persistenceId, window, page, page.size() - 1, consumerId, consumers);
       return page;
+    } finally {
+      window.lock.unlock();
     }
+  }
+
+  /**
+   * Acts like {@link #read} for one query that reads the claimed events of several entities. The
+   * consumer will read the events after the first one of each page again.
+   *
+   * @param query maps the reusable events of each persistence ID to its page, which may be absent
+   */
+  public Map<String, List<StoredEvent>> readClaimed(
+      Collection<String> persistenceIds,
+      int consumerId,
+      int consumers,
+      Function<Map<String, NavigableMap<Long, StoredEvent>>, Map<String, List<StoredEvent>>>
+          query) {
+    Map<String, Window> locked = new HashMap<>();
+    try {
+      Map<String, NavigableMap<Long, StoredEvent>> known = new HashMap<>();
+      // All threads lock in the same order, which prevents a deadlock.
+      for (String id : new TreeSet<>(persistenceIds)) {
+        Window window = lock(id);
+        locked.put(id, window);
+        known.put(id, window.events);
+      }
+      Map<String, List<StoredEvent>> pages = query.apply(known);
+      locked.forEach(
+          (id, window) ->
+              update(id, window, pages.getOrDefault(id, List.of()), 0, consumerId, consumers));
+      return pages;
+    } finally {
+      locked.values().forEach(window -> window.lock.unlock());
+    }
+  }
+
+  /** Returns the window of an entity without its expired events. The caller must unlock it. */
+  private Window lock(String persistenceId) {
+    Window window = windows.getOrAdd(persistenceId, 0, Window::new);
+    window.lock.lock();
+    if (ticker.nowNanos() - window.filledAt > MAX_AGE_NANOS) {
+      window.removeUpTo(Long.MAX_VALUE);
+    }
+    return window;
+  }
+
+  /**
+   * Adds a page to its window, and removes the events that every consumer has read.
+   *
+   * @param lastRead the index of the last event that the consumer will not read again
+   */
+  private void update(
+      String persistenceId,
+      Window window,
+      List<StoredEvent> page,
+      int lastRead,
+      int consumerId,
+      int consumers) {
+    if (!page.isEmpty()) {
+      long last = page.get(page.size() - 1).sequenceNumber();
+      if (!window.adjoins(page.get(0).sequenceNumber(), last)) {
+        window.removeUpTo(Long.MAX_VALUE);
+        window.filledAt = ticker.nowNanos();
+      }
+      page.forEach(window::add);
+      window.positions.put(consumerId, page.get(lastRead).sequenceNumber());
+    }
+    if (window.positions.size() >= consumers) {
+      window.removeUpTo(Collections.min(window.positions.values()));
+    }
+    while (window.bytes > maxWindowBytes) {
+      window.removeUpTo(window.events.firstKey());
+    }
+    // An empty window stays, because other consumers may be waiting for its lock.
+    windows.put(persistenceId, window, window.bytes);
   }
 
   /** Releases the events of an erased entity. */

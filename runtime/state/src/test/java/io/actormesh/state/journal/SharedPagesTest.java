@@ -27,11 +27,14 @@ class SharedPagesTest {
             events -> {
               known.addAll(events.keySet());
               return LongStream.rangeClosed(first, last)
-                  .mapToObj(
-                      n -> new StoredEvent(id, n, "", Instant.EPOCH, "", 10_000, () -> n, null))
+                  .mapToObj(n -> events.getOrDefault(n, event(id, n)))
                   .toList();
             });
     return known;
+  }
+
+  private static StoredEvent event(String id, long number) {
+    return new StoredEvent(id, number, "", Instant.EPOCH, "", 10_000, () -> number, null);
   }
 
   @Test
@@ -39,6 +42,15 @@ class SharedPagesTest {
     assertThat(read("a", 1, 1, 3)).isEmpty();
     assertThat(read("a", 2, 1, 2)).containsExactly(1L, 2L, 3L);
     assertThat(read("a", 2, 3, 3)).containsExactly(3L);
+  }
+
+  @Test
+  void eventThatIsReadAgainIsKeptForTheOtherConsumersAgain() {
+    assertThat(read("a", 1, 1, 1)).isEmpty();
+    assertThat(read("a", 2, 1, 1)).containsExactly(1L);
+
+    assertThat(read("a", 2, 1, 1)).isEmpty();
+    assertThat(read("a", 1, 1, 1)).containsExactly(1L);
   }
 
   @Test

@@ -36,7 +36,10 @@ record DatabaseTasks(
 
   private Consumer<DeliveryScheduler> read(Task.Read task) {
     try {
-      List<StoredEvent> page = store.events(consumer, task.key(), task.after(), task.limit());
+      List<StoredEvent> page =
+          task.retry()
+              ? store.eventForRetry(consumer, task.key())
+              : store.events(consumer, task.key(), task.after(), task.limit());
       return locked -> locked.onRead(task, page);
     } catch (StoreUnavailableException e) {
       databaseFailures.accept(e);
@@ -50,7 +53,10 @@ record DatabaseTasks(
 
   private Consumer<DeliveryScheduler> read(Task.ReadClaimed task) {
     try {
-      List<StoredEvent> page = store.events(consumer, task.key(), EventPosition.START, 1);
+      List<StoredEvent> page =
+          task.retry()
+              ? store.eventForRetry(consumer, task.key())
+              : store.events(consumer, task.key(), EventPosition.START, 1);
       return locked ->
           locked.lanes().attempts.onRead(task.attempt(), page, environment.timers().nowMillis());
     } catch (Throwable e) {

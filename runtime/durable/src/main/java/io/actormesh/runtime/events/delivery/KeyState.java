@@ -194,7 +194,8 @@ final class KeyState {
   }
 
   Task.Read startRead() {
-    Task.Read read = new Task.Read(key, readAfter, readLimit);
+    boolean retry = earlierFailure != null && readAfter.equals(EventPosition.START);
+    Task.Read read = new Task.Read(key, readAfter, readLimit, retry);
     readLimit = 0;
     appendable = 0;
     more = false;

@@ -124,7 +124,7 @@ final class LaneAttempts {
         end(attempt, Released::new);
       } else if (mayStart(attempt, now)) {
         reading = true;
-        tasks.accept(new Task.ReadClaimed(attempt, attempt.key()));
+        tasks.accept(new Task.ReadClaimed(attempt, attempt.key(), nextAttempt(attempt) > 1));
       } else {
         end(attempt, Released::new);
       }

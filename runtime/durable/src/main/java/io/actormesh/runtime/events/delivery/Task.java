@@ -63,7 +63,7 @@ sealed interface Task {
   record Send(List<String> lanes, List<String> keys) implements Task {}
 
   /** A read of a claimed event that was too large to arrive with its claim. */
-  record ReadClaimed(ClaimedAttempt attempt, String key) implements Task {}
+  record ReadClaimed(ClaimedAttempt attempt, String key, boolean retry) implements Task {}
 
   /** A statement of {@link LaneClaims}. */
   sealed interface ForLanes extends Task {}
@@ -82,8 +82,12 @@ sealed interface Task {
   /** A step of the {@link LaneSweep}. */
   record FindLanes(Map<Integer, String> after) implements ForLanes {}
 
-  /** A read of the pending events of a key. */
-  record Read(String key, EventPosition after, int limit) implements Task {}
+  /**
+   * A read of the pending events of a key.
+   *
+   * @param retry whether it reads only the lowest pending event, whose delivery has failed
+   */
+  record Read(String key, EventPosition after, int limit, boolean retry) implements Task {}
 
   /**
    * A task of which only one runs at a time. A result therefore never predates an acknowledgement
