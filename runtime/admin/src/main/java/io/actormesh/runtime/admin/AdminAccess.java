@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -34,9 +35,11 @@ public final class AdminAccess {
   private static final Pattern LOOPBACK_ORIGIN =
       Pattern.compile("https?://(localhost|127(\\.\\d+){3}|\\[::1])(:\\d+)?");
 
-  /** The hosts that no web page can rebind to the loopback address through DNS. */
-  private static final Pattern FIXED_HOST =
-      Pattern.compile("(?i)(([\\w.-]+\\.)?localhost|[\\d.]+|\\[[\\da-f:.]+])(:\\d*)?");
+  /** Accepts the host names that a web page can rebind to the loopback address through DNS. */
+  private static final Predicate<String> REBINDABLE_HOST =
+      Pattern.compile("(?i)(([\\w.-]+\\.)?localhost|[\\d.]+|\\[[\\da-f:.]+])(:\\d*)?")
+          .asMatchPredicate()
+          .negate();
 
   private final Optional<String> token;
   private final Optional<ReloadingFile<List<AdminToken>>> tokenFile;
@@ -126,8 +129,7 @@ public final class AdminAccess {
 
   /** Returns whether a page of another site may have reached a loopback port under its own name. */
   private boolean mayBeRebound(HttpRequest request) {
-    return loopback
-        && header(request, "Host").filter(FIXED_HOST.asMatchPredicate().negate()).isPresent();
+    return loopback && header(request, "Host").filter(REBINDABLE_HOST).isPresent();
   }
 
   /**
