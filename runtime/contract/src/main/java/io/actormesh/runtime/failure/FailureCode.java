@@ -349,7 +349,7 @@ public enum FailureCode {
       404,
       NO,
       "No route matches the request path.",
-      "Check the path and the host. The default route of an exposed service is"
+      "Check the path and the host. A service that declares no routes has the default routes"
           + " POST /{service}/{operation}."),
   METHOD_NOT_ALLOWED(
       "MESH-METHOD-NOT-ALLOWED",
