@@ -3,7 +3,7 @@ package io.actormesh.throttle;
 /**
  * A limiter that admits or rejects requests immediately. Each request admitted by {@link
  * #tryAcquire} must be followed by exactly one call to {@link #release}. Implementations are
- * thread-safe, and their methods neither block nor allocate.
+ * thread-safe, and their methods do not block, and allocate only to grow a table.
  *
  * <p>The caller passes the current time, in nanoseconds of a monotonic clock, so that a limiter can
  * be tested in virtual time. After a rejection for {@link Decision.Reason#RATE}, a waiting stream

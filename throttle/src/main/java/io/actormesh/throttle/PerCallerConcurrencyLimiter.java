@@ -2,13 +2,12 @@ package io.actormesh.throttle;
 
 import io.actormesh.throttle.Decision.Reason;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntSupplier;
 import org.jetbrains.annotations.ApiStatus;
 
 /**
- * A concurrency limiter that applies a separate limit to each caller, using a fixed 256 KiB of
+ * A concurrency limiter that applies a separate limit to each caller, using at most 550 KiB of
  * memory for any number of callers.
  *
  * <p>The counts are stored in a count-min sketch: each caller hashes to 4 of 65,536 counters, and
@@ -25,7 +24,7 @@ public final class PerCallerConcurrencyLimiter implements PerCallerLimiter {
 
   private final IntSupplier limit;
   private final RefusalCache refusals;
-  private final AtomicIntegerArray counters = new AtomicIntegerArray(SketchSlots.SLOT_COUNT);
+  private final SketchTable counters = new SketchTable();
   private final LongAdder totalInFlight = new LongAdder();
 
   /**
@@ -89,7 +88,7 @@ public final class PerCallerConcurrencyLimiter implements PerCallerLimiter {
   private void add(int caller, int delta) {
     long slots = SketchSlots.of(caller);
     for (int i = 0; i < SketchSlots.SLOTS_PER_CALLER; i++) {
-      counters.addAndGet(SketchSlots.slot(slots, i), delta);
+      counters.add(SketchSlots.slot(slots, i), delta);
     }
   }
 
@@ -98,9 +97,9 @@ public final class PerCallerConcurrencyLimiter implements PerCallerLimiter {
    * caller's counters have been incremented, so that the last of several concurrent threads sees
    * every increment.
    */
-  private int estimateInFlight(int caller) {
+  private long estimateInFlight(int caller) {
     long slots = SketchSlots.of(caller);
-    int estimate = Integer.MAX_VALUE;
+    long estimate = Long.MAX_VALUE;
     for (int i = 0; i < SketchSlots.SLOTS_PER_CALLER; i++) {
       estimate = Math.min(estimate, counters.get(SketchSlots.slot(slots, i)));
     }

@@ -1,13 +1,12 @@
 package io.actormesh.throttle;
 
 import io.actormesh.throttle.Decision.Reason;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
 import org.jetbrains.annotations.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rate limiter that applies a {@link Rate} to each caller ({@link Work#flow}), using a fixed 512
+ * A rate limiter that applies a {@link Rate} to each caller ({@link Work#flow}), using at most 550
  * KiB of memory for any number of callers.
  *
  * <p>As in a count-min sketch, each caller hashes to 4 of 65,536 slots. Each slot holds a {@link
@@ -27,7 +26,7 @@ public final class PerCallerRateLimiter implements PerCallerLimiter {
   /**
    * The theoretical arrival time of each slot, relative to {@link #startNanos}; 0 for unused slots.
    */
-  private final AtomicLongArray tatNanos = new AtomicLongArray(SketchSlots.SLOT_COUNT);
+  private final SketchTable tatNanos = new SketchTable();
 
   private final long startNanos;
 
@@ -111,9 +110,12 @@ public final class PerCallerRateLimiter implements PerCallerLimiter {
       return;
     }
     for (int slot = 0; slot < SketchSlots.SLOT_COUNT; slot++) {
-      var unused =
-          tatNanos.updateAndGet(
-              slot, tat -> tat <= now ? tat : now + Gcra.rescaleDebt(tat - now, previous, next));
+      long tat = tatNanos.get(slot);
+      while (tat > now
+          && !tatNanos.compareAndSet(
+              slot, tat, now + Gcra.rescaleDebt(tat - now, previous, next))) {
+        tat = tatNanos.get(slot);
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package io.actormesh.throttle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.test.Allocations;
 import io.actormesh.throttle.Decision.Refused;
 import io.actormesh.throttle.Limiter.Outcome;
 import java.time.Duration;
@@ -50,6 +51,20 @@ class PerCallerRateLimiterTest {
     }
     assertThat(admits(17, 100 * MILLI)).isTrue();
     assertThat(admits(17, 100 * MILLI)).isFalse();
+  }
+
+  @Test
+  void limiterWithOneCallerTakesLittleMemory() {
+    long bytes =
+        Allocations.bytesOf(
+            () -> {
+              var rate = new PerCallerRateLimiter("rate", () -> TEN_PER_SECOND, 0);
+              var concurrency = new PerCallerConcurrencyLimiter("concurrency", () -> 1);
+              assertThat(rate.tryAcquire(from(1), 0).admitted()).isTrue();
+              assertThat(concurrency.tryAcquire(from(1), 0).admitted()).isTrue();
+            });
+
+    assertThat(bytes).isLessThan(32_000);
   }
 
   @Test
