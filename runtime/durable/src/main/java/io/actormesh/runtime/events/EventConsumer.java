@@ -46,12 +46,13 @@ import org.jetbrains.annotations.ApiStatus;
  * memory, the backlog waits for their timeout.
  *
  * <p>The consumers and views of a service share the decoding of an event on each node. Each
- * receives its own copy of the event's lists, maps, arrays and classes other than records. If a
- * custom serializer returns a mutable event, it runs for each consumer, because only it can make
- * such a copy. Consumers that read the same events from the database within 10 seconds, from a
- * backlog or when a lane's turn comes, also share the payloads, of which a node keeps up to 8 MiB.
- * Each consumer still queries which of its events are pending, so it receives no erased event from
- * that memory. A retry reads its event again, because an operator may have repaired it.
+ * receives its own copy of the event's lists, maps, arrays and classes other than records. Copying
+ * runs the constructors and type conversions of the values that contain them. If a custom
+ * serializer returns a mutable event, it runs for each consumer, because only it can make such a
+ * copy. Consumers that read the same events from the database within 10 seconds, from a backlog or
+ * when a lane's turn comes, also share the payloads, of which a node keeps up to 8 MiB. Each
+ * consumer still queries which of its events are pending, so it receives no erased event from that
+ * memory. A retry reads its event again, because an operator may have repaired it.
  *
  * <h2>Event adapters</h2>
  *
