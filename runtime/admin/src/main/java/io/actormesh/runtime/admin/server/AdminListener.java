@@ -1,5 +1,6 @@
 package io.actormesh.runtime.admin.server;
 
+import io.actormesh.runtime.link.AgentHandlers;
 import io.actormesh.runtime.link.LinkLoops;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -89,6 +90,7 @@ public final class AdminListener {
             new HttpServerCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, MAX_CHUNK_BYTES),
             new HttpServerExpectContinueHandler(),
             new AdminConnection(exchanges));
+    AgentHandlers.removeFrom(channel.pipeline());
   }
 
   /** Stops accepting at the limit, so that further clients wait in the backlog. */
