@@ -110,13 +110,13 @@ class ApiServerTest {
 
   @Test
   void manifestsPassValidationAndPodSecurity() throws IOException {
-    assertThat(applied.lines()).hasSize(11).allMatch(line -> line.endsWith(" created"));
+    assertThat(applied.lines()).hasSize(12).allMatch(line -> line.endsWith(" created"));
     Path scaled = Files.createDirectory(folder.resolve("scaled"));
     Files.writeString(
         scaled.resolve("kustomization.yaml"),
         "resources: [../deploy]\ncomponents: [../deploy/autoscaling]\n");
     assertThat(apply("scaled", "--dry-run=server").lines())
-        .hasSize(12)
+        .hasSize(13)
         .noneMatch(line -> line.startsWith("Warning"))
         .contains("horizontalpodautoscaler.autoscaling/greeter created (server dry run)");
   }
