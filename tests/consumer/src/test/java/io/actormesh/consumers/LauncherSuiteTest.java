@@ -148,10 +148,12 @@ class LauncherSuiteTest {
   @ParameterizedTest
   @EnumSource
   void drainThroughTheAdminPortLosesNoCallAndExitsWith0(Launcher launcher) throws Exception {
-    try (ProbeNode node = launch(launcher, Map.of()).awaitReady()) {
+    String token = "token-of-the-operator";
+    try (ProbeNode node = launch(launcher, Map.of("MESH_ADMIN_TOKEN", token)).awaitReady()) {
       List<CompletableFuture<String>> inFlight = startSlowCalls(node);
+      String drain = "/mesh/v1/nodes/" + node.name() + "/drain";
 
-      assertThat(node.admin("POST", "/mesh/v1/nodes/" + node.name() + "/drain")).startsWith("20");
+      assertThat(node.admin("POST", drain, "Authorization", "Bearer " + token)).startsWith("20");
 
       assertThat(node.process().exitCode()).isZero();
       assertThat(inFlight).allSatisfy(call -> assertThat(call.join()).startsWith("200"));

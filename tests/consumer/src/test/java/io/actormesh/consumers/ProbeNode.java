@@ -70,8 +70,8 @@ record ProbeNode(Launcher launcher, Application process, int clusterPort, int po
   }
 
   /** Returns the status and the body of a request to the admin port. */
-  String admin(String method, String path) {
-    return send(method, adminPort, path).join();
+  String admin(String method, String path, String... headers) {
+    return send(method, adminPort, path, headers).join();
   }
 
   /** Returns the status and the body of a request by a user, or by an anonymous client for "". */
