@@ -33,13 +33,13 @@ final class TokenVerifications {
   TokenVerifications(long maxInFlight) {
     this.waiting = new SharedLimit("tokens", Math.max(MIN_WAITING, maxInFlight), true, any -> {});
     int count = Math.max(1, ResourceLimits.usableCores() / 2);
-    // Idle threads end, so the pool needs no shutdown.
+    // Idle threads end soon, so the pool needs no shutdown.
     var pool =
         new ThreadPoolExecutor(
             count,
             count,
-            1,
-            TimeUnit.MINUTES,
+            5,
+            TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
             Threads.daemonFactory("actormesh-token-verifier"));
     pool.allowCoreThreadTimeOut(true);
