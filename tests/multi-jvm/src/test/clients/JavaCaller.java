@@ -34,7 +34,7 @@ public final class JavaCaller implements Function<String, List<String>> {
       }
       exhibits.exhibitsNote(new NoteRequest().text("x"), null, null, null, null);
       results.add(exhibits.exhibitsOld(null, null, null, null, null).getText());
-      exhibits.exhibitsRefuse(new RefuseRequest().why("sold out"), null, null, null, null);
+      exhibits.exhibitsRefuse(new RefuseRequest().why("sold-out"), null, null, null, null);
     } catch (ApiException failure) {
       results.add(failure.getCode() + " " + problem(client, failure));
     }

@@ -34,6 +34,6 @@ for await (const part of watched.data as unknown as AsyncIterable<Uint8Array>) {
 const second: components["schemas"]["Tick"] = JSON.parse(text.split("\n")[1]!);
 console.log(second.text);
 
-const rejected = await client.POST("/exhibits/refuse", { body: { why: "sold out" } });
+const rejected = await client.POST("/exhibits/refuse", { body: { why: "sold-out" } });
 console.log(`${rejected.response.status} ${rejected.error?.code} ${rejected.error?.detail}`);
 process.exit(0);

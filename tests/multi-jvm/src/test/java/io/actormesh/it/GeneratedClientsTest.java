@@ -141,7 +141,7 @@ class GeneratedClientsTest {
 
   private static List<String> expectedOutput(String last) {
     return List.of(
-        "Hello, Ann!", "west wing", "t1", "t2", "t3", last, "422 MESH-REJECTED sold out");
+        "Hello, Ann!", "west wing", "t1", "t2", "t3", last, "422 MESH-REJECTED sold-out");
   }
 
   private static List<String> runJavaClient(String version) throws Exception {
