@@ -216,15 +216,23 @@ class GroupCommitTest {
 
   @Test
   void eachEventHasTheIdentityOfItsOwnCaller() throws Exception {
+    ServiceClient<Command> ann = mesh.as("ann").client(Ledger.CONTRACT);
+    ServiceClient<Command> bob = mesh.as("bob").client(Ledger.CONTRACT);
+    ServiceClient<Command> eve = mesh.as("eve").client(Ledger.CONTRACT);
     List<CompletableFuture<?>> calls =
         whileWriting(
-            () ->
-                List.of(
-                    Ledger.post(mesh.as("ann").client(Ledger.CONTRACT), id, "ann", 1),
-                    Ledger.post(client, id, "nobody", 1),
-                    client.tell(new Ledger.Note(id, "note")).toCompletableFuture(),
-                    Ledger.post(mesh.as("bob").client(Ledger.CONTRACT), id, "bob", 1),
-                    Ledger.read(mesh.as("eve").client(Ledger.CONTRACT), id)));
+            () -> {
+              List<CompletableFuture<?>> sent =
+                  List.of(
+                      Ledger.post(ann, id, "ann", 1),
+                      Ledger.post(client, id, "nobody", 1),
+                      client.tell(new Ledger.Note(id, "note")).toCompletableFuture(),
+                      Ledger.post(bob, id, "bob", 1),
+                      Ledger.read(eve, id));
+              // Only the calls of one identity start in order.
+              List.of(ann, bob, eve).forEach(caller -> get(Ledger.read(caller, "other")));
+              return sent;
+            });
     calls.forEach(Stages::get);
     mesh.awaitConsumers("audit");
 
@@ -233,7 +241,7 @@ class GroupCommitTest {
             CONSUMED.stream()
                 .filter(event -> event.key().equals(id))
                 .map(event -> event.value().name() + ":" + event.identity().orElse("")))
-        .containsExactly("first:", "ann:ann", "nobody:", "note:", "bob:bob");
+        .containsExactlyInAnyOrder("first:", "ann:ann", "nobody:", "note:", "bob:bob");
   }
 
   @Test
