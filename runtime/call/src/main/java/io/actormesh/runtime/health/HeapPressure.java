@@ -31,12 +31,16 @@ public final class HeapPressure {
               .filter(pool -> pool.getType() == MemoryType.HEAP)
               .count()
           > 1;
-  private final List<MemoryPoolMXBean> eden =
-      ManagementFactory.getMemoryPoolMXBeans().stream()
-          .filter(pool -> pool.getName().contains("Eden"))
-          .toList();
+  private final List<MemoryPoolMXBean> eden = poolsNamed("Eden");
+  private final List<MemoryPoolMXBean> survivors = poolsNamed("Survivor");
   private final List<GarbageCollectorMXBean> collectors =
       ManagementFactory.getGarbageCollectorMXBeans();
+
+  private static List<MemoryPoolMXBean> poolsNamed(String part) {
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getName().contains(part))
+        .toList();
+  }
 
   /** Returns the part of the old generation that the last collection could not free. */
   public double retainedRatio() {
@@ -58,13 +62,31 @@ public final class HeapPressure {
    * for a collector without generations, whose garbage routinely fills the heap.
    */
   public double promotedRatio() {
-    long used =
-        pools.stream()
-            .map(MemoryPoolMXBean::getUsage)
-            .filter(Objects::nonNull)
-            .mapToLong(MemoryUsage::getUsed)
-            .sum();
-    return generational ? (double) used / Runtime.getRuntime().maxMemory() : 0;
+    return generational ? (double) used(pools) / Runtime.getRuntime().maxMemory() : 0;
+  }
+
+  /**
+   * Returns the part of an old generation of fixed size, as in Serial GC and Parallel GC, that its
+   * objects and the young generation's survivors need, including their garbage. Returns 0 if the
+   * old generation can grow to the whole heap.
+   */
+  public double claimedRatio() {
+    long capacity = capacity();
+    return capacity <= 0 || capacity >= Runtime.getRuntime().maxMemory()
+        ? 0
+        : (double) (used(pools) + used(survivors)) / capacity;
+  }
+
+  private static long used(List<MemoryPoolMXBean> pools) {
+    return pools.stream()
+        .map(MemoryPoolMXBean::getUsage)
+        .filter(Objects::nonNull)
+        .mapToLong(MemoryUsage::getUsed)
+        .sum();
+  }
+
+  private long capacity() {
+    return pools.stream().mapToLong(pool -> pool.getUsage().getMax()).sum();
   }
 
   /**
@@ -72,7 +94,7 @@ public final class HeapPressure {
    * a part of the old one.
    */
   public double overflowRatio() {
-    long capacity = pools.stream().mapToLong(pool -> pool.getUsage().getMax()).sum();
+    long capacity = capacity();
     long overflow =
         eden.stream()
             .map(MemoryPoolMXBean::getCollectionUsage)

@@ -5,6 +5,7 @@ import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.health.HeapPressure;
 import io.actormesh.runtime.logging.NonBlockingLogger;
 import io.actormesh.runtime.telemetry.MetricWriter;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,8 +29,13 @@ public final class EntityMemory {
       "Memory is short, so idle durable entities are passivated early and recover on their next call. If that slows calls, raise -Xmx or add nodes.";
   private static final long WARNING_NANOS = Duration.ofMinutes(5).toNanos();
 
-  /** The measurements of {@link HeapPressure}. */
-  record Heap(LongSupplier collections, DoubleSupplier retained, DoubleSupplier promoted) {}
+  /** The measurements of {@link HeapPressure}, and the request for a full collection. */
+  record Heap(
+      LongSupplier collections,
+      DoubleSupplier retained,
+      DoubleSupplier promoted,
+      DoubleSupplier claimed,
+      Runnable collect) {}
 
   /** The entities of one service. */
   final class Share {
@@ -98,7 +104,11 @@ public final class EntityMemory {
     HeapPressure jvm = new HeapPressure();
     return new EntityMemory(
         new Heap(
-            jvm::collections, () -> jvm.retainedRatio() + jvm.overflowRatio(), jvm::promotedRatio),
+            jvm::collections,
+            () -> jvm.retainedRatio() + jvm.overflowRatio(),
+            jvm::promotedRatio,
+            jvm::claimedRatio,
+            ManagementFactory.getMemoryMXBean()::gc),
         ticker);
   }
 
@@ -124,6 +134,10 @@ public final class EntityMemory {
   }
 
   private synchronized void measure() {
+    if (HeapLimit.needsCollection(
+        heap.retained().getAsDouble(), heap.claimed().getAsDouble(), total.get())) {
+      heap.collect().run();
+    }
     collections = heap.collections().getAsLong();
     if (heapLimit.update(
         heap.retained().getAsDouble(), heap.promoted().getAsDouble(), total.get())) {

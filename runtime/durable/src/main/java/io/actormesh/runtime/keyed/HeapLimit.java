@@ -34,6 +34,18 @@ final class HeapLimit {
   private double lastRetained;
 
   /**
+   * Returns whether the old generation must be collected to tell entities from garbage. Serial GC
+   * and Parallel GC would only do so once it overflows, which can leave no memory to passivate an
+   * entity.
+   *
+   * @param retained the part of the old generation that its last collection could not free
+   * @param claimed the part of the old generation that the survivors of young collections need
+   */
+  static boolean needsCollection(double retained, double claimed, int entities) {
+    return claimed >= FULL && retained < LIMIT_FROM && entities > MIN_ENTITIES;
+  }
+
+  /**
    * Processes a measurement, and returns whether it has lowered the limit.
    *
    * @param retained the part of the old generation that its last collection could not free

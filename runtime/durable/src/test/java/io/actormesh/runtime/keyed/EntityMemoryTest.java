@@ -11,10 +11,15 @@ class EntityMemoryTest {
   private long collections;
   private double retained;
   private double promoted;
+  private double claimed;
+  private double live;
+  private int fullCollections;
   private long now;
   private final EntityMemory memory =
       new EntityMemory(
-          new EntityMemory.Heap(() -> collections, () -> retained, () -> promoted), () -> now);
+          new EntityMemory.Heap(
+              () -> collections, () -> retained, () -> promoted, () -> claimed, this::collectFully),
+          () -> now);
   private final AtomicInteger requests = new AtomicInteger();
 
   private EntityMemory.Share service(int entities) {
@@ -28,6 +33,13 @@ class EntityMemoryTest {
     retained = retainedRatio;
     promoted = promotedRatio;
     memory.poll();
+  }
+
+  private void collectFully() {
+    collections++;
+    fullCollections++;
+    retained = live;
+    claimed = live;
   }
 
   private static int passivate(EntityMemory.Share share, int idle) {
@@ -69,6 +81,38 @@ class EntityMemoryTest {
     collect(0, 0.86);
 
     assertThat(carts.excess()).isPositive();
+  }
+
+  @Test
+  void entitiesAreLimitedBeforeAnOldGenerationOfFixedSizeOverflows() {
+    EntityMemory.Share carts = service(1000);
+    claimed = 0.94;
+    live = 0.93;
+    collect(0.25, 0.6);
+
+    assertThat(carts.excess()).isPositive();
+    collect(0.93, 0.65);
+    assertThat(fullCollections).isOne();
+  }
+
+  @Test
+  void garbageInAnOldGenerationOfFixedSizePassivatesNothing() {
+    EntityMemory.Share carts = service(1000);
+    claimed = 0.94;
+    live = 0.3;
+    collect(0.25, 0.6);
+
+    assertThat(carts.excess()).isZero();
+    assertThat(memory.warnings()).isEmpty();
+  }
+
+  @Test
+  void nodeWithFewEntitiesRequestsNoCollection() {
+    service(HeapLimit.MIN_ENTITIES);
+    claimed = 0.99;
+    collect(0.25, 0.6);
+
+    assertThat(fullCollections).isZero();
   }
 
   @Test
