@@ -1,8 +1,15 @@
 package io.actormesh.test;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -21,25 +28,48 @@ public final class UnusedPorts {
 
   private static final int COUNT = 5_000;
 
-  /**
-   * The offset of the next port. Ports are allocated sequentially to avoid duplicates, starting at
-   * a random offset so that concurrent JVMs are unlikely to collide.
-   */
+  /** The random start avoids the ports that the previous JVM has just used. */
   private static final AtomicInteger NEXT =
       new AtomicInteger(ThreadLocalRandom.current().nextInt(COUNT));
 
+  /**
+   * A lock on the byte at a port's number reserves the port until this JVM ends. Without it,
+   * another JVM would find the port free while a test restarts its server.
+   */
+  private static final FileChannel RESERVATIONS = openReservations();
+
   private UnusedPorts() {}
 
-  /** Returns a port that is free on the loopback address. */
+  private static FileChannel openReservations() {
+    String name = "actormesh-test-ports-" + System.getProperty("user.name");
+    try {
+      return FileChannel.open(Path.of(System.getProperty("java.io.tmpdir"), name), CREATE, WRITE);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns a port that is free on the loopback address, and that no other test has reserved. */
   public static int next() {
     for (int attempt = 0; attempt < COUNT; attempt++) {
       int port = FIRST + NEXT.getAndIncrement() % COUNT;
-      if (isFree(port)) {
+      if (reserve(port) && isFree(port)) {
         return port;
       }
     }
     throw new IllegalStateException(
         "No free port in the range " + FIRST + " to " + (FIRST + COUNT));
+  }
+
+  /** Reserves a port, and returns false if this or another JVM has already done so. */
+  static boolean reserve(int port) {
+    try {
+      return RESERVATIONS.tryLock(port, 1, false) != null;
+    } catch (OverlappingFileLockException e) {
+      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns whether a server can bind to the given port on the loopback address. */
