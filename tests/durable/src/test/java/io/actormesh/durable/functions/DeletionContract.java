@@ -196,7 +196,10 @@ abstract class DeletionContract {
   @Test
   void longHistoryIsErasedWithItsSnapshotAndReminders() throws SQLException {
     id = "reminded-" + id;
-    get(add(id, 2_100));
+    // A single write of this history can exceed the journal's time limit on a busy machine.
+    for (int i = 0; i < 21; i++) {
+      get(add(id, 100));
+    }
     await().atMost(1, MINUTES).until(() -> snapshots(id) == 1);
     MeshNode node = mesh.node(0);
     await().atMost(1, MINUTES).until(() -> reminders(id).contains("more"));
