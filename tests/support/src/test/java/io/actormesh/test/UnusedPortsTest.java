@@ -2,8 +2,10 @@ package io.actormesh.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class UnusedPortsTest {
 
   /** Prints whether its JVM can reserve the given port. */
