@@ -85,9 +85,7 @@ class EventFaultsTest {
   private static void check(Checker checker, Run run, Duration commitAge) throws Exception {
     List<Write> writes = checker.inject(faults(), commitAge);
     // If the backlog never empties, the verdicts show which events are missing.
-    Throwable backlog =
-        catchThrowable(
-            () -> run.awaitCondition("an empty backlog", () -> run.client().pendingEvents() == 0));
+    Throwable backlog = catchThrowable(run::awaitEmptyBacklog);
     History history = checker.history(writes);
     List<Violation> violations = Verifier.verify(history);
     Verdicts.of(history, violations).print("Checker, verdicts with seed " + SEED);

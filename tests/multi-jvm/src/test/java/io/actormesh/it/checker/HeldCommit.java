@@ -62,7 +62,7 @@ final class HeldCommit {
     return run.workload()
         .whilePaused(
             () -> {
-              run.awaitCondition("an empty backlog", () -> run.client().pendingEvents() == 0);
+              run.awaitEmptyBacklog();
               database.execute(TRIGGER.formatted(account));
               held.execute("select pg_advisory_lock(4711)");
               held.sendAndExpectFailure();

@@ -68,7 +68,7 @@ final class Orders implements AutoCloseable {
     background.get(Deployment.TIMEOUT.toSeconds(), SECONDS);
     // A repeated check of each order would take longer than the orders themselves.
     run.awaitCondition("the effects of all orders", () -> effectCount() >= 2L * placed.get());
-    run.awaitCondition("an empty backlog", () -> run.client().pendingEvents() == 0);
+    run.awaitEmptyBacklog();
     for (int order = 0; order < placed.get(); order++) {
       assertThat(status(order, "phase")).as(id(order)).isEqualTo(finalPhase(order));
     }

@@ -75,6 +75,7 @@ class PreviousReleaseTest {
       orders.finishWaitingOrders();
 
       List<Write> writes = run.workload().stop();
+      run.awaitEmptyBacklog();
       System.out.printf(
           "RESULT update from %s and rollback: %d writes, %d workflow instances%n",
           release.commit(), writes.size(), orderCount);

@@ -60,6 +60,11 @@ record Run(
             });
   }
 
+  /** Waits until no consumer has a pending event. */
+  void awaitEmptyBacklog() {
+    awaitCondition("an empty backlog", () -> client.pendingEvents() == 0);
+  }
+
   /** Waits until every handler has received a new write of every regular account. */
   void awaitProgress() {
     Set<String> earlier = workload.writeIds();
