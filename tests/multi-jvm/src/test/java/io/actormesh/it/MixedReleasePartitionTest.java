@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class MixedReleasePartitionTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
-  private static final String[] THIS_BUILD = {EarlierRelease.EDITION};
+  private static final String[] THIS_BUILD = {};
 
   @Test
   @UsesRelease

@@ -187,7 +187,6 @@ class ReleaseUpdateTest {
     return mesh.node("node-" + number)
         .env("MESH_PORT", address.substring(address.indexOf(':') + 1))
         .env("MESH_POLICIES_DIR", dataDirectory.resolve("node-" + number).toString())
-        .jvm(EarlierRelease.EDITION)
         // Local calls would never cross the release boundary.
         .jvm(
             "-Dactormesh.services.ledger.balance.locality.mode=off",

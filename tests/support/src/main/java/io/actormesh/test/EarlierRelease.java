@@ -20,13 +20,7 @@ import java.util.stream.Stream;
  */
 public final class EarlierRelease {
 
-  /**
-   * The JVM option that selects this build's defaults on the release. A test of an update also
-   * passes it to the new nodes, because old and new nodes share their configuration.
-   */
-  public static final String EDITION = "-Dactormesh.edition=2027.1";
-
-  private static final String COMMIT = "ec38aca12";
+  private static final String COMMIT = "da9ce0aca";
 
   private final Path folder = cache().resolve(COMMIT);
 
@@ -62,7 +56,6 @@ public final class EarlierRelease {
     return new String[] {
       "-cp",
       compile(sources),
-      EDITION,
       // The release has no class data sharing archive. Without bytecode verification, its nodes
       // need a fifth less CPU time to start.
       "-XX:+UnlockDiagnosticVMOptions",

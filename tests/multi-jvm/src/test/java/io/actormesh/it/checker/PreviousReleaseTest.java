@@ -63,7 +63,7 @@ class PreviousReleaseTest {
     try (Orders orders = new Orders(run)) {
       run.awaitProgress();
 
-      deployment.useApplication(OrdersNode.class, EarlierRelease.EDITION);
+      deployment.useApplication(OrdersNode.class);
       orders.placeWaitingOrders();
       replaceNodes(run);
       orders.finishWaitingOrders();

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.it.PublicMesh;
 import io.actormesh.it.durable.StrayMesh.Node;
-import io.actormesh.test.EarlierRelease;
 import io.actormesh.test.NodeNetwork;
 import io.actormesh.test.database.PostgresServer;
 import java.io.IOException;
@@ -363,7 +362,7 @@ final class StrayRun {
             "-Dactormesh.discovery.join-timeout=10s")
         .awaitFailedStart("but a replica of it");
 
-    for (String[] release : List.of(new String[] {EarlierRelease.EDITION}, previous)) {
+    for (String[] release : List.of(new String[0], previous)) {
       for (int machine = 0; machine < nodes.length; machine++) {
         nodes[machine].stop();
         nodes[machine] = join(machine, release);
