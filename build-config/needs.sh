@@ -2,10 +2,8 @@
 # Debian; otherwise installation instructions are printed. Source this file from bash with "set -euo pipefail".
 
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/actormesh
-# This directory has one file for each commit that has passed ./test --all. The file lists the classes that needed a repeat.
+# This directory has one file for each commit that has passed ./test --all.
 full_runs=$cache/full-runs
-# This directory has one folder for each commit, with the result of each class in ./test --all.
-test_results=$cache/test-results
 
 # Prints the major version of the JDK, or 0 if no JDK is installed.
 jdk_version() {

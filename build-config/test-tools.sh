@@ -195,20 +195,12 @@ need_test_tools() {
   done
 }
 
-recorded_commit=
-resume=false
-variant=
-
 # Runs tests that Maven has compiled and described with the profile "runner".
-# If recorded_commit is set, the results are recorded for that commit, separately for each suite, JDK and value of variant.
-# If resume is also true, the classes that have passed are omitted.
 # Usage: run_suite <directory of the descriptions> <directory of the run> <regex for the classes> <argument of SuiteRunner>...
 run_suite() {
   # The runner's class path is also that of the test JVMs, so it must not have the libraries of the runner's own tests.
   local libraries
   libraries=$(tr : '\n' <"$1/actormesh-test-runner/dependencies.txt" | grep -v /io/netty/ | paste -sd : -)
   "$(java_command)" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$PWD/tests/runner/target/classes:$libraries" \
-    "-Dtest.results=$test_results" "-Dtest.commit=$recorded_commit" "-Dtest.resume=$resume" \
-    "-Dtest.phase=$4-jdk-$(jdk_version)$variant" \
     "-Dtest.modules=$1" "-Dtest.run=$2" "-Dtest.only=$3" io.actormesh.test.runner.SuiteRunner "${@:4}"
 }

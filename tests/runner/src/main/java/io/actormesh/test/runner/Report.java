@@ -23,8 +23,6 @@ final class Report {
   private final List<TestClass> classes;
   private final Map<TestClass, ClassResult> results = new LinkedHashMap<>();
   private final Map<String, Duration> phases = new LinkedHashMap<>();
-  private int earlierPasses;
-  private List<String> repeats = List.of();
 
   /**
    * Creates a report for the given classes.
@@ -43,20 +41,6 @@ final class Report {
 
   synchronized void addPhase(String name, Duration duration) {
     phases.put(name, duration);
-  }
-
-  /** Announces that this run omits classes that have passed on the same commit. */
-  synchronized void resume(int passedClasses) {
-    earlierPasses = passedClasses;
-    out.printf(
-        "Resuming: %d of %d classes have already passed on this commit, and are not run again."
-            + " To run them all, pass --fresh.%n",
-        passedClasses, passedClasses + classes.size());
-  }
-
-  /** Sets the earlier failures of the classes that have passed since. */
-  synchronized void setRepeats(List<String> repeats) {
-    this.repeats = repeats;
   }
 
   /** Records a result. Prints a line for a failed class, and for a module that has finished. */
@@ -91,7 +75,7 @@ final class Report {
   /** Returns whether every class has run, at least one test has passed, and none has failed. */
   synchronized boolean passed() {
     return results.size() == classes.size()
-        && (earlierPasses > 0 || results.values().stream().anyMatch(result -> result.passed() > 0))
+        && results.values().stream().anyMatch(result -> result.passed() > 0)
         && results.values().stream().allMatch(result -> result.failures().isEmpty());
   }
 
@@ -99,10 +83,6 @@ final class Report {
   synchronized void printSummary(Optional<Duration> budget) {
     printTimes();
     printFailures();
-    if (!repeats.isEmpty()) {
-      out.println("These classes failed on this commit before they passed. Each is a bug to fix:");
-      repeats.forEach(repeat -> out.println("  " + repeat));
-    }
     results.values().stream()
         .flatMap(result -> result.missingPrerequisites().stream())
         .distinct()

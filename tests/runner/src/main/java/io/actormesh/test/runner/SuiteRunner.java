@@ -23,7 +23,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The main class, which {@code ./test} starts in the repository's root after the build. One lane
@@ -33,10 +32,6 @@ import org.jspecify.annotations.Nullable;
  * <p>The system property {@code test.only} restricts the run to the classes that {@link
  * TestSources#testsMatching} returns. {@code test.modules} and {@code test.run} replace the
  * directories of the module descriptions and of this run.
- *
- * <p>If {@code test.commit} is not empty, the run adds to that commit's {@link CommitResults} in
- * the directory {@code test.results}, under the name {@code test.phase}. With {@code test.resume},
- * it omits the classes that have passed.
  */
 public final class SuiteRunner {
 
@@ -58,36 +53,17 @@ public final class SuiteRunner {
   private final List<TestClass> classes;
   private final Report report;
   private final FailedClasses failed;
-  private final @Nullable CommitResults recorded;
-  private final int earlierPasses;
   private final long startNanos;
 
   private SuiteRunner(Suite suite, String options, Duration earlierPhases) throws IOException {
     this.suite = suite;
     this.startNanos = System.nanoTime();
     this.durations = Durations.parse(Files.readAllLines(Durations.FILE), suite.full());
-    this.recorded = openResults(System.getProperty("test.commit", ""));
-    List<TestClass> selected = find(suite, System.getProperty("test.only", ""));
-    this.classes =
-        recorded != null && Boolean.getBoolean("test.resume")
-            ? recorded.remaining(selected)
-            : selected;
-    this.earlierPasses = selected.size() - classes.size();
+    this.classes = find(suite, System.getProperty("test.only", ""));
     this.report = new Report(System.out, () -> earlierPhases.plus(elapsed()), classes);
     // Some tests write to the directory target of their working directory.
     Files.createDirectories(RUN.resolve("target"));
     this.failed = new FailedClasses(RUN.resolve("failed.txt"), options, classes);
-  }
-
-  private static @Nullable CommitResults openResults(String commit) throws IOException {
-    if (commit.isEmpty()) {
-      return null;
-    }
-    return new CommitResults(
-        Path.of(System.getProperty("test.results", ""), commit),
-        System.getProperty("test.phase", ""),
-        !System.getenv().getOrDefault("CI", "").matches("|false|0"),
-        () -> WorkTree.isAt(Path.of(""), commit));
   }
 
   private static List<TestClass> find(Suite suite, String only) throws IOException {
@@ -135,9 +111,6 @@ public final class SuiteRunner {
   }
 
   private boolean run() throws IOException, InterruptedException, ExecutionException {
-    if (earlierPasses > 0) {
-      report.resume(earlierPasses);
-    }
     Schedule light = schedule(Workload.LIGHT);
     List<Callable<Duration>> lanes = new ArrayList<>();
     lanes.add(queueThenLight(lane(0), schedule(Workload.QUEUE), light));
@@ -165,9 +138,6 @@ public final class SuiteRunner {
     }
     addLateLeaks();
     Files.write(RUN.resolve(Durations.FILE.getFileName()), durations.format(report.results()));
-    if (recorded != null) {
-      report.setRepeats(recorded.saveRepeats());
-    }
     report.printSummary(suite.budget());
     return report.passed();
   }
@@ -189,7 +159,7 @@ public final class SuiteRunner {
       Optional<String> leak = Leaks.find(test);
       if (leak.isPresent() && each.getValue().failures().isEmpty()) {
         report.addFailure(test, leak.get());
-        save(test, each.getValue().withFailure(leak.get()));
+        failed.add(test, true);
       }
     }
   }
@@ -200,19 +170,11 @@ public final class SuiteRunner {
 
   private void addResult(TestClass test, ClassResult result) {
     try {
-      // An interrupted run must not leave a pass of a class that has leaked.
       ClassResult checked = Leaks.find(test).map(result::withFailure).orElse(result);
       report.add(test, checked);
-      save(test, checked);
+      failed.add(test, !checked.failures().isEmpty());
     } catch (IOException e) {
       throw new UncheckedIOException("Failed to record the result of " + test.label(), e);
-    }
-  }
-
-  private void save(TestClass test, ClassResult result) throws IOException {
-    failed.add(test, !result.failures().isEmpty());
-    if (recorded != null) {
-      recorded.add(test, result);
     }
   }
 
