@@ -106,7 +106,7 @@
     <!-- The options that ./test selects for this machine. -->
     <test.jvm.machine/>
     <!-- Maven runs the quick suite, unless -Dtest or one of the profiles "all" and "soak" selects other tests. -->
-    <test.excludedGroups>extended,full,soak</test.excludedGroups>
+    <test.excludedGroups>extended,full,release,soak</test.excludedGroups>
     <test.short>true</test.short>
     <test.output.redirect>true</test.output.redirect>
     <test.forks>2</test.forks>
@@ -951,12 +951,12 @@
     <profile>
       <id>all</id>
       <properties>
-        <test.excludedGroups>soak</test.excludedGroups>
+        <test.excludedGroups>release,soak</test.excludedGroups>
         <test.short>false</test.short>
       </properties>
     </profile>
 
-    <!-- Also includes the long-running tests, which are tagged "soak". -->
+    <!-- Also includes the tests of the release check, and the long-running tests, which are tagged "soak". -->
     <profile>
       <id>soak</id>
       <properties>

@@ -2,8 +2,8 @@
 # Debian; otherwise installation instructions are printed. Source this file from bash with "set -euo pipefail".
 
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/actormesh
-# This directory has one file for each commit that has passed ./test --all.
-full_runs=$cache/full-runs
+# This directory has the file <commit>-all for each commit that has passed ./test --all, and <commit>-release for ./test --release.
+passed_runs=$cache/passed-runs
 
 # Prints the major version of the JDK, or 0 if no JDK is installed.
 jdk_version() {

@@ -195,12 +195,12 @@ need_test_tools() {
   done
 }
 
-# Runs tests that Maven has compiled and described with the profile "runner".
+# Runs tests that Maven has compiled and described with the profile "runner". If record is true, it records their durations.
 # Usage: run_suite <directory of the descriptions> <directory of the run> <regex for the classes> <argument of SuiteRunner>...
 run_suite() {
   # The runner's class path is also that of the test JVMs, so it must not have the libraries of the runner's own tests.
   local libraries
   libraries=$(tr : '\n' <"$1/actormesh-test-runner/dependencies.txt" | grep -v /io/netty/ | paste -sd : -)
   "$(java_command)" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$PWD/tests/runner/target/classes:$libraries" \
-    "-Dtest.modules=$1" "-Dtest.run=$2" "-Dtest.only=$3" io.actormesh.test.runner.SuiteRunner "${@:4}"
+    "-Dtest.modules=$1" "-Dtest.run=$2" "-Dtest.only=$3" "-Dtest.record=${record:-false}" io.actormesh.test.runner.SuiteRunner "${@:4}"
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the cases of {@link AgedBenchmark} in a heap of 128 MiB, which their data far exceeds. */
 @StartsJvms
-@Tag("full")
+@Tag("soak")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class AgedNodeTest {
 

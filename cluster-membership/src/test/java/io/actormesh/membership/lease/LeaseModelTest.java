@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exhaustive checks of the Promela models in {@code src/test/spin} with the Spin model checker. */
-@Tag("full")
+@Tag("release")
 @Needs("spin")
 class LeaseModelTest {
 

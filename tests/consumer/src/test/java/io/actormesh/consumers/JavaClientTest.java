@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the programs of a project that has only the client against two nodes on PostgreSQL. */
-@Tag("full")
+@Tag("release")
 @StartsJvms
 class JavaClientTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);

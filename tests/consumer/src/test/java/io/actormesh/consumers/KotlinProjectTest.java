@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class KotlinProjectTest {
 
-  @Tag("full")
+  @Tag("release")
   @Test
   void testsOfKotlinServicesPass(@TempDir Path directory) {
     assertThat(MavenProject.copy("kotlin", directory).build("test"))

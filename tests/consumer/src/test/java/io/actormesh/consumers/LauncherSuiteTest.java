@@ -116,7 +116,7 @@ class LauncherSuiteTest {
     servesItsUsersWhenReadyAndLosesNoCallOnSigterm(Launcher.SPRING_BOOT);
   }
 
-  @Tag("full")
+  @Tag("release")
   @ParameterizedTest
   @EnumSource
   void crashLosesNoState(Launcher launcher) throws Exception {
@@ -130,7 +130,7 @@ class LauncherSuiteTest {
     }
   }
 
-  @Tag("full")
+  @Tag("release")
   @ParameterizedTest
   @EnumSource
   void removedProdNodeExitsWith255(Launcher launcher) throws Exception {
@@ -144,7 +144,7 @@ class LauncherSuiteTest {
     assertThat(exitCodeAfterRemoval(launcher, "dev")).isZero();
   }
 
-  @Tag("full")
+  @Tag("release")
   @ParameterizedTest
   @EnumSource
   void drainThroughTheAdminPortLosesNoCallAndExitsWith0(Launcher launcher) throws Exception {
@@ -160,7 +160,7 @@ class LauncherSuiteTest {
     }
   }
 
-  @Tag("full")
+  @Tag("release")
   @ParameterizedTest
   @EnumSource
   void invalidSettingExitsWith1(Launcher launcher) throws Exception {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Builds the manual's Gradle and Maven projects with two more libraries, which both depend on
  * {@code org.lz4:lz4-java}.
  */
-@Tag("full")
+@Tag("release")
 @Needs("gradle")
 class OtherLibrariesTest {
 

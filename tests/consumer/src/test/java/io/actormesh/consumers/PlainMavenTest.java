@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
+@Tag("release")
 class PlainMavenTest {
 
   private static final String PLUGINS = "org.apache.maven.plugins:maven-";

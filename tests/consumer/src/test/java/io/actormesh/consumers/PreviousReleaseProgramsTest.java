@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>No test is excluded. Exclude one only if it asserts a fault that has been corrected, and list
  * it here with that fault.
  */
-@Tag("full")
+@Tag("release")
 @Needs({"node_grpc", "node_http"})
 @StartsJvms
 class PreviousReleaseProgramsTest {
@@ -43,7 +43,8 @@ class PreviousReleaseProgramsTest {
           "overload",
           "pipeline",
           "polyglot",
-          "mcp");
+          "mcp",
+          "webhooks");
 
   @Test
   @UsesRelease
@@ -51,10 +52,6 @@ class PreviousReleaseProgramsTest {
     MavenProject sources = MavenProject.copy(release.sources(), folder);
     // An application upgrades by importing the new BOM.
     Files.copy(Path.of("../..", BOM), sources.file(BOM), REPLACE_EXISTING);
-
-    // The test support of the release implements the internal Timers, which are in another module.
-    sources.replace("tests/support/pom.xml", "actormesh-contract", "actormesh-platform");
-    upgradeStorefront(sources);
 
     // Maven takes the modules that are not listed, which are the libraries, from the repository.
     String output =
@@ -102,18 +99,6 @@ class PreviousReleaseProgramsTest {
     }
 
     assertTestsPass(new MavenProject(folder.resolve("hello")), version);
-  }
-
-  private static void upgradeStorefront(MavenProject sources) throws IOException {
-    Path settings = sources.file("samples/storefront/src/main/resources/application.conf");
-    Files.writeString(
-        settings,
-        Files.readString(settings).replace("{ allow = [", "{ allow = [ingress, ")
-            + "actormesh.services.orders.access.rules += { allow = [\"service:customer-orders\"], operations = [\"views.read\"] }\n");
-    sources.replace(
-        "samples/storefront/src/test/java/io/actormesh/samples/storefront/CustomersTest.java",
-        ".client(EarlierOrder.CONTRACT)",
-        ".client(EarlierOrder.CONTRACT).asService()");
   }
 
   private static void assertTestsPass(MavenProject project, String version) {

@@ -49,7 +49,7 @@ class SpringBootTest {
     assertServesAndShutsDown(forSpringBoot3(directory, "3.5.16"));
   }
 
-  @Tag("full")
+  @Tag("release")
   @Test
   void nodeRunsAsBeanInSpringBoot32WithNewerLibraries(@TempDir Path directory) throws Exception {
     String management = "management.endpoint.health.probes";
@@ -80,7 +80,7 @@ class SpringBootTest {
         .allSatisfy(block -> assertThat(text).contains(block));
   }
 
-  @Tag("full")
+  @Tag("release")
   @Test
   void nodeRunsAsBeanInSpringBoot4(@TempDir Path directory) throws Exception {
     assertServesAndShutsDown(MavenProject.copy("spring-boot", directory));
@@ -93,7 +93,7 @@ class SpringBootTest {
         MavenProject.copy("spring-boot", directory).replace("pom.xml", VERSION, "4.2.0"));
   }
 
-  @Tag("full")
+  @Tag("release")
   @ParameterizedTest
   @ValueSource(strings = {"3.5.16", "4.2.0"})
   void starterConfiguresTheNode(String version, @TempDir Path directory) throws Exception {
@@ -131,7 +131,7 @@ class SpringBootTest {
     }
   }
 
-  @Tag("full")
+  @Tag("release")
   @Test
   void commandsOfThePageTrainAndUseAnAotCache(@TempDir Path directory) throws Exception {
     String jdk = "export PATH=" + Jdk25.home().resolve("bin") + ":$PATH SERVER_PORT=0\n";

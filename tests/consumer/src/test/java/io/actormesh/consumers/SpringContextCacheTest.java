@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs the tests of the Spring Boot sample on one PostgreSQL schema. Its two test classes have
  * separate contexts, so the first node still runs when the second one starts.
  */
-@Tag("full")
+@Tag("release")
 class SpringContextCacheTest {
 
   @ParameterizedTest

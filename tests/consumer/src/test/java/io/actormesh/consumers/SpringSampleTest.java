@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the tests of the Spring Boot sample, on the embedded default and on PostgreSQL. */
-@Tag("full")
+@Tag("release")
 class SpringSampleTest {
 
   private static final String VERSION = "4.2.0";

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stages a release of the last commit, and starts a project from it. */
 @Tag("extended")
@@ -19,19 +21,25 @@ class StagedReleaseTest {
 
   private static final Path SCRIPT = Path.of("../../build-config/release").toAbsolutePath();
 
-  @Test
-  void commitWithoutAFullRunIsRefused(@TempDir Path folder) throws Exception {
+  @ParameterizedTest
+  @CsvSource({"all, release", "release, all"})
+  void commitThatHasPassedOnlyOneSuiteIsRefused(String passed, String missing, @TempDir Path folder)
+      throws Exception {
     try (Terminal terminal = new Terminal(folder)) {
+      terminal.run(
+          "mkdir -p actormesh/passed-runs && touch actormesh/passed-runs/$(git -C '%s' rev-parse HEAD)-%s"
+              .formatted(SCRIPT.getParent(), passed));
+
       String output =
           terminal.run(
               "XDG_CACHE_HOME=$PWD '%s' %s staged || echo code $?".formatted(SCRIPT, VERSION));
 
-      assertThat(output).contains("./test --all", "code 2");
+      assertThat(output).contains("has not passed CI=true ./test --" + missing, "code 2");
       assertThat(folder.resolve("staged")).doesNotExist();
     }
   }
 
-  @Tag("full")
+  @Tag("release")
   @Test
   @Timeout(value = 28, unit = TimeUnit.MINUTES)
   void quickStartWorksWithAStagedRelease(@TempDir Path folder) throws Exception {

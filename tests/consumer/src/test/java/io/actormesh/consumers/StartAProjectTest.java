@@ -45,7 +45,7 @@ class StartAProjectTest {
     }
   }
 
-  @Tag("full")
+  @Tag("release")
   @Test
   void gettingStartedPagesExtendGeneratedProject(@TempDir Path folder) throws Exception {
     try (Terminal terminal = new Terminal(folder)) {
@@ -75,7 +75,7 @@ class StartAProjectTest {
     }
   }
 
-  @Tag("full")
+  @Tag("release")
   @Test
   void springBootPluginCanPackageProject(@TempDir Path folder) throws Exception {
     try (Terminal terminal = new Terminal(folder)) {
@@ -89,7 +89,7 @@ class StartAProjectTest {
     }
   }
 
-  @Tag("full")
+  @Tag("release")
   @Test
   void anyValidMavenCoordinatesProduceCompilableSources(@TempDir Path folder) throws Exception {
     try (Terminal terminal = new Terminal(folder)) {

@@ -261,7 +261,7 @@ class ProxyGrpcTest {
     assertThat(status.get("grpc-status")).isEqualTo("14");
   }
 
-  @Tag("full")
+  @Tag("release")
   @Test
   void passesTheOfficialInteropCases() throws Exception {
     Prerequisites.require(GrpcInterop.isInstalled(), "gRPC's interop tests");

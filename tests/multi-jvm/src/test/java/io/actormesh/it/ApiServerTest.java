@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * service account.
  */
 @JvmMeshTest(ProbeNode.class)
-@Tag("full")
+@Tag("release")
 @StartsJvms
 class ApiServerTest {
 

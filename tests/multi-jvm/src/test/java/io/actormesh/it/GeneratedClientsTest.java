@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that the clients that common generators produce from {@code /openapi.json} compile and can
  * make calls.
  */
-@Tag("full")
+@Tag("release")
 class GeneratedClientsTest {
 
   /** The directory into which the build downloads the generators. */

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Upgrades an installation of the previous release's chart, and rolls it back. The API server
  * rejects a change to an immutable field, and the chart rejects a stored value that it lacks.
  */
-@Tag("full")
+@Tag("release")
 class HelmUpgradeTest {
 
   private static final String CHART = Path.of("../../deploy/helm").toAbsolutePath().toString();

@@ -57,7 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands and settings of {@code docs/how-to/secure-the-ingress.md} against a real
  * Keycloak.
  */
-@Tag("full")
+@Tag("release")
 class KeycloakTest {
 
   private static final ServiceContract<Command> ORDERS =

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * shell completion.
  */
 @MeshTest(nodes = 1)
-@Tag("full")
+@Tag("release")
 class ShippedMeshctlTest {
 
   private static final Path JAR = Path.of("../..", "tools", "cli", "target", "meshctl.jar");

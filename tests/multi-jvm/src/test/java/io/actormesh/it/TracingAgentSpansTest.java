@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the spans that a node with a database exports under the OpenTelemetry Java agent. */
-@Tag("full")
+@Tag("release")
 @StartsJvms
 class TracingAgentSpansTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
 /** Runs a node under the OpenTelemetry Java agent, without tracing settings. */
-@Tag("full")
+@Tag("release")
 @StartsJvms
 class TracingAgentTest {
   /**

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Python. The clients know the service only from reflection or from the downloaded {@code .proto}
  * file.
  */
-@Tag("full")
+@Tag("release")
 @JvmMeshTest(value = OrdersNode.class, seeds = 2)
 @StartsJvms
 @Needs({"grpcurl", "node_grpc", "python_grpc"})

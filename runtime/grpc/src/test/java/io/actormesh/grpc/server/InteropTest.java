@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs gRPC's official client against an actor, on the ingress's node and on another one. */
-@Tag("full")
+@Tag("release")
 @Needs("grpc_interop")
 class InteropTest {
 

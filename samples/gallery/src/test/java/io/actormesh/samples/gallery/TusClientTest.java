@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the gallery's resumable uploads with tus-js-client. */
-@Tag("full")
+@Tag("release")
 @Needs("node_http")
 class TusClientTest {
   @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the MCP endpoint with the protocol's official TypeScript client. */
-@Tag("full")
+@Tag("release")
 @Needs("node_http")
 class McpClientTest {
   @ParameterizedTest

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs the commands of the template's Dockerfile on JDK 25, without a container. The Dockerfile in
  * {@code deploy/image} has the same training run and entrypoint.
  */
-@Tag("full")
+@Tag("release")
 @StartsJvms
 @Needs("openssl")
 class ImageCommandsTest {

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * <p>Each test also runs alone. In their declared order, the tests reuse the pods of the previous
  * test, unless it has failed. Every test fails if two instances of the singleton have overlapped.
  */
-@Tag("full")
+@Tag("release")
 @StartsJvms
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

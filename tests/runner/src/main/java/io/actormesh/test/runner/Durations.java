@@ -1,87 +1,108 @@
 package io.actormesh.test.runner;
 
-import io.actormesh.test.selection.Tiers;
+import static java.util.stream.Collectors.joining;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
- * The recorded durations of the slow test classes, which decide the order of the classes and count
- * toward the budget of the gate.
+ * The recorded durations of the slow test classes in one suite, which decide the order of the
+ * classes and count toward the budget of the gate. Each line of the file has the label of a class
+ * and its seconds in each suite, as in {@code router/SubsettingTest all=60 ci=8}.
  */
 final class Durations {
 
   static final Path FILE = Path.of("build-config", "test-durations.txt");
 
-  private static final Duration MIN_RECORDED = Duration.ofSeconds(2);
+  private static final Pattern LINE = Pattern.compile("\\S+( [a-z]+=\\d{1,6})+");
 
   /** The average duration of the classes that are too fast to be recorded. */
   private static final Duration UNRECORDED = Duration.ofMillis(400);
 
-  private final Map<String, Duration> byLabel;
+  private static final long MIN_RECORDED_SECONDS = 2;
 
-  private Durations(Map<String, Duration> byLabel) {
-    this.byLabel = byLabel;
+  /** Shorter classes do not show a machine's speed, because they depend on the JVM's warm-up. */
+  private static final long MIN_COMPARED_SECONDS = 5;
+
+  /** With fewer classes, one that has changed could be the median. */
+  private static final int MIN_COMPARED_CLASSES = 10;
+
+  private final String suite;
+
+  /** The seconds by label and suite. */
+  private final Map<String, Map<String, Long>> records;
+
+  private Durations(String suite, Map<String, Map<String, Long>> records) {
+    this.suite = suite;
+    this.records = records;
   }
 
-  /** Parses the durations of complete classes. */
-  static Durations parse(List<String> lines) {
-    return parse(lines, true);
-  }
-
-  /**
-   * Parses lines that consist of the label of a class and a number of seconds. If the gate runs
-   * only a part of the class, the seconds of that part follow.
-   *
-   * @param full whether to return the durations of the full suite, or those of the gate
-   */
-  static Durations parse(List<String> lines, boolean full) {
-    Map<String, Duration> byLabel = new TreeMap<>();
+  static Durations parse(List<String> lines, String suite) {
+    Map<String, Map<String, Long>> records = new TreeMap<>();
     for (String line : lines) {
-      String[] fields = line.split(" ", -1);
-      if (!line.matches("\\S+( \\d{1,6}){1,2}") || byLabel.containsKey(fields[0])) {
+      String[] fields = line.split("[ =]", -1);
+      Map<String, Long> bySuite = new TreeMap<>();
+      if (!LINE.matcher(line).matches() || records.put(fields[0], bySuite) != null) {
         throw new IllegalArgumentException(
-            "Invalid line in %s: '%s' (expected: one line per class, such as router/SubsettingTest 3)"
+            "Invalid line in %s: '%s' (expected: one line per class, such as router/SubsettingTest all=60 ci=8)"
                 .formatted(FILE, line));
       }
-      String seconds = fields[full ? 1 : fields.length - 1];
-      byLabel.put(fields[0], Duration.ofSeconds(Long.parseLong(seconds)));
+      for (int field = 1; field < fields.length; field += 2) {
+        bySuite.put(fields[field], Long.parseLong(fields[field + 1]));
+      }
     }
-    return new Durations(byLabel);
+    return new Durations(suite, records);
   }
 
   /**
-   * Returns the lines that record the durations of a run. They are scaled so that the classes with
-   * a record keep their total, which makes them independent of the machine's speed.
+   * Returns the lines of the file with this suite's new measurements. They are scaled by the median
+   * ratio of recorded to measured time, which makes them independent of the machine's speed.
+   *
+   * @param measured the durations of the classes that have passed, by label
+   * @param tagged the classes that have slow tests, which are recorded even if they are fast
+   * @param existing the classes of the repository; the records of all others are dropped
    */
-  List<String> format(Map<TestClass, ClassResult> results) {
-    double recorded = 1;
-    double measured = 1;
-    for (var each : results.entrySet()) {
-      if (byLabel.containsKey(each.getKey().label())) {
-        recorded += expected(each.getKey()).toMillis();
-        measured += each.getValue().duration().toMillis();
-      }
-    }
-    Map<String, Long> lines = new TreeMap<>();
-    for (var each : results.entrySet()) {
-      TestClass test = each.getKey();
-      long seconds = Math.round(each.getValue().duration().toMillis() * recorded / measured / 1000);
-      if (seconds >= MIN_RECORDED.toSeconds()
-          || test.has(Tiers.EXTENDED)
-          || test.has(Tiers.FULL)
-          || byLabel.containsKey(test.label())) {
-        lines.merge(test.label(), Math.max(1, seconds), Math::max);
-      }
-    }
-    return lines.entrySet().stream().map(each -> each.getKey() + " " + each.getValue()).toList();
+  List<String> update(Map<String, Duration> measured, Set<String> tagged, Set<String> existing) {
+    Map<String, Map<String, Long>> updated = new TreeMap<>();
+    records.forEach((label, bySuite) -> updated.put(label, new TreeMap<>(bySuite)));
+    updated.keySet().retainAll(existing);
+    double scale = scale(measured);
+    measured.forEach(
+        (label, duration) -> {
+          long seconds = Math.round(duration.toMillis() * scale / 1000);
+          Map<String, Long> bySuite = updated.computeIfAbsent(label, key -> new TreeMap<>());
+          bySuite.remove(suite);
+          if (seconds >= MIN_RECORDED_SECONDS || tagged.contains(label)) {
+            bySuite.put(suite, Math.max(1, seconds));
+          }
+        });
+    updated.values().removeIf(Map::isEmpty);
+    return updated.entrySet().stream().map(each -> line(each.getKey(), each.getValue())).toList();
   }
 
-  Set<String> labels() {
-    return byLabel.keySet();
+  private double scale(Map<String, Duration> measured) {
+    double[] ratios =
+        measured.entrySet().stream()
+            .filter(each -> of(each.getKey()).toSeconds() >= MIN_COMPARED_SECONDS)
+            .mapToDouble(each -> (double) of(each.getKey()).toNanos() / each.getValue().toNanos())
+            .sorted()
+            .toArray();
+    return ratios.length < MIN_COMPARED_CLASSES ? 1 : ratios[ratios.length / 2];
+  }
+
+  private static String line(String label, Map<String, Long> bySuite) {
+    return bySuite.entrySet().stream()
+        .map(each -> each.getKey() + "=" + each.getValue())
+        .collect(joining(" ", label + " ", ""));
+  }
+
+  boolean has(String label) {
+    return records.getOrDefault(label, Map.of()).containsKey(suite);
   }
 
   Duration expected(TestClass test) {
@@ -89,6 +110,7 @@ final class Durations {
   }
 
   Duration of(String label) {
-    return byLabel.getOrDefault(label, UNRECORDED);
+    Long seconds = records.getOrDefault(label, Map.of()).get(suite);
+    return seconds == null ? UNRECORDED : Duration.ofSeconds(seconds);
   }
 }

@@ -6,31 +6,26 @@ import io.actormesh.test.selection.Tiers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /**
  * The selection and the limits of one run.
  *
+ * @param name the name that {@link Tiers} knows
  * @param full whether the tests use all their seeds, and all modules track every Netty buffer
  * @param budget the time after which the report warns, including the build
  * @param hangTimeout the time after which a JVM is stopped if none of its tests has finished
  * @param seed the seed of a random order, or empty to start the longest classes first
  */
 record Suite(
-    Set<String> excludedTags,
-    boolean full,
-    Optional<Duration> budget,
-    Duration hangTimeout,
-    OptionalLong seed) {
+    String name, boolean full, Optional<Duration> budget, Duration hangTimeout, OptionalLong seed) {
 
   /** Returns the suite of {@code ./test}, or that of one of its options. */
   static Suite named(String name, OptionalLong seed) {
-    Set<String> excluded = Tiers.excludedFrom(name);
     return switch (name) {
-      case "basic" -> new Suite(excluded, false, Optional.of(ofMinutes(4)), ofMinutes(10), seed);
-      case "ci" -> new Suite(excluded, false, Optional.of(ofMinutes(30)), ofMinutes(30), seed);
-      case "all" -> new Suite(excluded, true, Optional.empty(), ofMinutes(30), seed);
-      default -> new Suite(excluded, true, Optional.empty(), Duration.ofHours(4), seed);
+      case "basic" -> new Suite(name, false, Optional.of(ofMinutes(5)), ofMinutes(10), seed);
+      case "ci" -> new Suite(name, false, Optional.of(ofMinutes(16)), ofMinutes(15), seed);
+      case Tiers.SOAK -> new Suite(name, true, Optional.empty(), Duration.ofHours(4), seed);
+      default -> new Suite(name, true, Optional.of(ofMinutes(45)), ofMinutes(30), seed);
     };
   }
 

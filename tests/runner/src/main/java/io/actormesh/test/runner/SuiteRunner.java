@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toSet;
 
 import io.actormesh.test.selection.TestSource;
 import io.actormesh.test.selection.TestSources;
+import io.actormesh.test.selection.Tiers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,8 @@ import java.util.concurrent.Future;
  *
  * <p>The system property {@code test.only} restricts the run to the classes that {@link
  * TestSources#testsMatching} returns. {@code test.modules} and {@code test.run} replace the
- * directories of the module descriptions and of this run.
+ * directories of the module descriptions and of this run. With {@code test.record}, the run updates
+ * the file of the {@link Durations}.
  */
 public final class SuiteRunner {
 
@@ -50,6 +53,7 @@ public final class SuiteRunner {
 
   private final Suite suite;
   private final Durations durations;
+  private final TestSources sources;
   private final List<TestClass> classes;
   private final Report report;
   private final FailedClasses failed;
@@ -58,26 +62,28 @@ public final class SuiteRunner {
   private SuiteRunner(Suite suite, String options, Duration earlierPhases) throws IOException {
     this.suite = suite;
     this.startNanos = System.nanoTime();
-    this.durations = Durations.parse(Files.readAllLines(Durations.FILE), suite.full());
-    this.classes = find(suite, System.getProperty("test.only", ""));
+    this.durations = Durations.parse(Files.readAllLines(Durations.FILE), suite.name());
+    this.sources = TestSources.read(Path.of(""));
+    this.classes = find(sources, suite, System.getProperty("test.only", ""));
     this.report = new Report(System.out, () -> earlierPhases.plus(elapsed()), classes);
     // Some tests write to the directory target of their working directory.
     Files.createDirectories(RUN.resolve("target"));
     this.failed = new FailedClasses(RUN.resolve("failed.txt"), options, classes);
   }
 
-  private static List<TestClass> find(Suite suite, String only) throws IOException {
-    List<TestSource> sources = TestSources.read(Path.of("")).testsMatching(only);
+  private static List<TestClass> find(TestSources sources, Suite suite, String only)
+      throws IOException {
+    List<TestSource> tests =
+        sources.testsMatching(only).stream()
+            .filter(test -> sources.isIn(suite.name(), test))
+            .toList();
     Set<String> selected =
-        sources.stream().map(test -> test.module() + "/" + test.name()).collect(toSet());
-    Set<String> built = sources.stream().map(TestSource::module).collect(toSet());
+        tests.stream().map(test -> test.module() + "/" + test.name()).collect(toSet());
+    Set<String> built = tests.stream().map(TestSource::module).collect(toSet());
     // The other modules may be left from an earlier build, and must not be on a shared class path.
     List<TestModule> modules = new ArrayList<>(TestModule.readAll(MODULES));
     modules.removeIf(module -> !built.contains(module.name()));
-    List<TestClass> classes =
-        TestDiscovery.find(modules, suite.excludedTags(), RUN).stream()
-            .filter(test -> selected.contains(test.module().name() + "/" + test.name()))
-            .toList();
+    List<TestClass> classes = TestDiscovery.find(modules, selected, RUN);
     if (classes.isEmpty()) {
       throw new IllegalArgumentException("No compiled class of this suite matches '" + only + "'.");
     }
@@ -137,9 +143,32 @@ public final class SuiteRunner {
       report.addPhase("  The light tests beside it", Collections.max(ends.subList(2, LANES)));
     }
     addLateLeaks();
-    Files.write(RUN.resolve(Durations.FILE.getFileName()), durations.format(report.results()));
+    if (Boolean.getBoolean("test.record")) {
+      recordDurations();
+    }
     report.printSummary(suite.budget());
     return report.passed();
+  }
+
+  /** Records the classes that have passed. The time of a failed or skipped test is not typical. */
+  private void recordDurations() throws IOException {
+    Map<String, Duration> measured = new HashMap<>();
+    report
+        .results()
+        .forEach(
+            (test, result) -> {
+              if (result.failures().isEmpty() && result.missingPrerequisites().isEmpty()) {
+                measured.merge(test.label(), result.duration(), Duration::plus);
+              }
+            });
+    List<TestSource> tests = sources.testsMatching("");
+    Set<String> existing = tests.stream().map(TestSource::label).collect(toSet());
+    Set<String> tagged =
+        tests.stream()
+            .filter(test -> !Tiers.excludedFrom(suite.name()).containsAll(sources.tags(test)))
+            .map(TestSource::label)
+            .collect(toSet());
+    Files.write(Durations.FILE, durations.update(measured, tagged, existing));
   }
 
   /** Returns a task that runs both schedules, and returns the time at which the queue ended. */

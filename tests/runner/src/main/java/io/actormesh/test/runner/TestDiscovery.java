@@ -15,7 +15,6 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +29,13 @@ final class TestDiscovery {
   private TestDiscovery() {}
 
   /**
-   * Returns the classes that do not have an excluded tag. The test JVM applies the tags of methods.
+   * Returns the selected classes, except for the abstract ones.
    *
+   * @param selected the name of the module and of the class, separated by a slash, of each class
    * @param sharedDirectory the working directory of the JVMs that several modules share
    */
-  static List<TestClass> find(
-      List<TestModule> modules, Set<String> excludedTags, Path sharedDirectory) throws IOException {
+  static List<TestClass> find(List<TestModule> modules, Set<String> selected, Path sharedDirectory)
+      throws IOException {
     Map<String, TestJvm> shared = new HashMap<>();
     modules.stream()
         .filter(module -> !module.sharedJvm().isEmpty())
@@ -48,10 +48,12 @@ final class TestDiscovery {
       TestJvm usual = shared.getOrDefault(module.sharedJvm(), own);
       try (URLClassLoader loader = loaderOf(module)) {
         for (String name : classNames(module.testClasses())) {
+          if (!selected.contains(module.name() + "/" + name)) {
+            continue;
+          }
           Class<?> type = load(name, loader);
           Set<String> tags = tagsOf(type);
-          if (!Modifier.isAbstract(type.getModifiers())
-              && Collections.disjoint(tags, excludedTags)) {
+          if (!Modifier.isAbstract(type.getModifiers())) {
             boolean shares = !tags.contains(STARTS_JVMS) && !tags.contains(MODULE_JVM);
             TestJvm jvm = tags.contains(OPTIMIZING_JVM) ? own.optimizing() : shares ? usual : own;
             classes.add(new TestClass(module, name, jvm, tags));

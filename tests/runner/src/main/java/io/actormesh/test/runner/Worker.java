@@ -12,7 +12,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TagFilter;
@@ -28,13 +27,13 @@ public final class Worker {
   private final Launcher launcher = LauncherFactory.create();
   private final RedirectedOutput output = new RedirectedOutput();
   private final PrintStream log = new PrintStream(output, true, UTF_8);
-  private final List<String> excludedTags;
+  private final String tagExpression;
 
-  private Worker(List<String> excludedTags) {
-    this.excludedTags = excludedTags;
+  private Worker(String tagExpression) {
+    this.tagExpression = tagExpression;
   }
 
-  /** Connects to the port in the first argument. The other arguments are the excluded tags. */
+  /** Connects to the port in the first argument. The second is the tag expression. */
   public static void main(String[] args) {
     // System.exit runs the shutdown hooks that stop the servers and nodes of the tests.
     ProcessHandle.current()
@@ -44,7 +43,7 @@ public final class Worker {
               var unused = runner.onExit().thenRun(() -> System.exit(1));
             });
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(args[0]))) {
-      new Worker(List.of(args).subList(1, args.length)).serve(socket);
+      new Worker(args[1]).serve(socket);
     } catch (IOException | RuntimeException | Error e) {
       // The threads of earlier tests would keep the JVM alive.
       e.printStackTrace();
@@ -88,10 +87,9 @@ public final class Worker {
   }
 
   private LauncherDiscoveryRequest request(String className) {
-    var request = LauncherDiscoveryRequestBuilder.request().selectors(selectClass(className));
-    if (!excludedTags.isEmpty()) {
-      request.filters(TagFilter.excludeTags(excludedTags));
-    }
-    return request.build();
+    return LauncherDiscoveryRequestBuilder.request()
+        .selectors(selectClass(className))
+        .filters(TagFilter.includeTags(tagExpression))
+        .build();
   }
 }

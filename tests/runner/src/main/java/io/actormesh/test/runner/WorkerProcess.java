@@ -1,5 +1,6 @@
 package io.actormesh.test.runner;
 
+import io.actormesh.test.selection.Tiers;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -51,7 +52,7 @@ final class WorkerProcess {
       List<String> command = new ArrayList<>();
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       command.addAll(List.of("@" + arguments, Worker.class.getName(), "" + server.getLocalPort()));
-      command.addAll(suite.excludedTags());
+      command.add(Tiers.expression(suite.name()));
       Process process =
           new ProcessBuilder(command)
               .directory(jvm.directory().toFile())

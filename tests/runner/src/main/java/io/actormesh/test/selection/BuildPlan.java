@@ -5,9 +5,11 @@ import static java.util.stream.Collectors.toCollection;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The preparation that {@code ./test --only} needs for its classes.
@@ -47,17 +49,22 @@ public record BuildPlan(Set<String> modules, Set<String> programs, long incomple
                   + " such as RoundRobinTest, durable.views or runtime/link).")
               .formatted(only));
     }
-    Set<String> excluded = Tiers.excludedFrom(suite);
     List<TestSource> selected =
-        matching.stream().filter(test -> disjoint(sources.classTags(test), excluded)).toList();
+        matching.stream().filter(test -> sources.isIn(suite, test)).toList();
     if (selected.isEmpty()) {
-      boolean soak =
-          matching.stream().allMatch(test -> sources.classTags(test).contains(Tiers.SOAK));
+      TestSource example = matching.get(0);
+      String other =
+          Stream.of("all", Tiers.RELEASE)
+              .filter(each -> sources.isIn(each, example))
+              .findFirst()
+              .orElse(Tiers.SOAK);
       throw new IllegalArgumentException(
-          "'%s' matches only classes that are too slow for this suite, such as %s. Add %s."
-              .formatted(only, matching.get(0).label(), soak ? "--soak" : "--all"));
+          "'%s' matches only classes of other suites, such as %s. Pass --%s."
+              .formatted(only, example.label(), other));
     }
-    List<String> addedByAll = excluded.stream().filter(tag -> !tag.equals(Tiers.SOAK)).toList();
+    List<String> excluded = Tiers.excludedFrom(suite);
+    List<String> addedByAll = new ArrayList<>(excluded);
+    addedByAll.removeAll(Tiers.excludedFrom("all"));
     Set<String> programs = new TreeSet<>(sources.programs(selected));
     if (excluded.contains(Tiers.EXTENDED)) {
       // A class may also have slow tests, but its quick ones need no other program.

@@ -110,6 +110,11 @@ public final class TestSources {
     return hierarchy(test).flatMap(each -> each.tags().stream()).collect(toSet());
   }
 
+  /** Returns whether a suite of {@code ./test} has to run a class. */
+  public boolean isIn(String suite, TestSource test) {
+    return Tiers.includes(suite, classTags(test), tags(test));
+  }
+
   /** Returns the programs that the given classes need, or any helper that they refer to. */
   public Set<String> programs(Collection<TestSource> tests) {
     return reachable(tests, TestSource::references)

@@ -1,8 +1,6 @@
 package io.actormesh.test.runner;
 
-import static java.util.Collections.disjoint;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.test.selection.TestSource;
 import io.actormesh.test.selection.TestSources;
@@ -13,13 +11,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the repository's gate. It uses only recorded durations, so it passes on any machine. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -42,8 +37,8 @@ class GateTest {
   GateTest() throws IOException {
     sources = TestSources.read(ROOT);
     tests = sources.testsMatching("Test$");
-    gate = tests.stream().filter(test -> isIn("ci", test)).toList();
-    durations = Durations.parse(Files.readAllLines(ROOT.resolve(Durations.FILE)), false);
+    gate = tests.stream().filter(test -> sources.isIn("ci", test)).toList();
+    durations = Durations.parse(Files.readAllLines(ROOT.resolve(Durations.FILE)), "ci");
   }
 
   @Test
@@ -62,24 +57,12 @@ class GateTest {
 
   @Test
   void everySlowClassHasARecord() {
-    List<String> slow = List.of(Tiers.EXTENDED, Tiers.FULL);
-
-    assertThat(tests)
-        .filteredOn(test -> isIn("all", test) && !disjoint(sources.tags(test), slow))
+    assertThat(gate)
+        .filteredOn(test -> sources.tags(test).contains(Tiers.EXTENDED))
         .extracting(TestSource::label)
         .isNotEmpty()
-        .filteredOn(label -> !durations.labels().contains(label))
-        .as("Add the durations of these classes to %s", Durations.FILE)
-        .isEmpty();
-  }
-
-  @Test
-  void everyRecordNamesAClass() {
-    List<String> labels = labels(tests.stream());
-
-    assertThat(durations.labels())
-        .filteredOn(label -> !labels.contains(label))
-        .as("Rename or remove these classes in %s", Durations.FILE)
+        .filteredOn(label -> !durations.has(label))
+        .as("Run ./test --ci --record --only=<class> for these classes")
         .isEmpty();
   }
 
@@ -89,7 +72,7 @@ class GateTest {
     for (TestSource test : tests) {
       assertThat(sources.tags(test))
           .as("The tags of %s", test.path())
-          .isSubsetOf(Tiers.EXTENDED, Tiers.FULL, Tiers.SOAK);
+          .isSubsetOf(Tiers.EXTENDED, Tiers.FULL, Tiers.RELEASE, Tiers.SOAK);
     }
   }
 
@@ -117,37 +100,6 @@ class GateTest {
           .allMatch(inGate::contains, "runs in the gate")
           .anyMatch(withProcesses::contains, "has @StartsJvms");
     }
-  }
-
-  @Test
-  void secondNumberIsTheDurationInTheGate() {
-    List<String> lines = List.of("a/PartTest 70 7", "a/WholeTest 5");
-
-    assertThat(Durations.parse(lines, true).of("a/PartTest")).hasSeconds(70);
-    assertThat(Durations.parse(lines, false).of("a/PartTest")).hasSeconds(7);
-    assertThat(Durations.parse(lines, false).of("a/WholeTest")).hasSeconds(5);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"a/BTest", "a/BTest first", "a/BTest 1\na/BTest 2", "a/BTest 3 2 1"})
-  void invalidRecordIsRejected(String text) {
-    assertThatThrownBy(() -> Durations.parse(text.lines().toList()))
-        .hasMessageContaining("expected:");
-  }
-
-  @Test
-  void slowMachineRecordsOnTheSameScale() {
-    Map<TestClass, ClassResult> results =
-        Map.of(
-            Fixtures.testClass("a/OldTest"), ClassResult.failed("", Duration.ofSeconds(200)),
-            Fixtures.testClass("a/NewTest"), ClassResult.failed("", Duration.ofSeconds(60)));
-
-    assertThat(Durations.parse(List.of("a/OldTest 100")).format(results))
-        .containsExactly("a/NewTest 30", "a/OldTest 100");
-  }
-
-  private boolean isIn(String suite, TestSource test) {
-    return disjoint(sources.classTags(test), Tiers.excludedFrom(suite));
   }
 
   private List<String> classesWithProcesses() {

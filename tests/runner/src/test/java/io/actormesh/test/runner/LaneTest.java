@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.actormesh.test.selection.Tiers;
 import io.netty.buffer.ByteBufAllocator;
 import java.io.File;
 import java.io.IOException;
@@ -31,7 +30,7 @@ class LaneTest {
 
   @TempDir Path directory;
 
-  private Set<String> excludedTags = Tiers.excludedFrom("all");
+  private String suiteName = "all";
 
   @Test
   void everyOutcomeIsCountedAndTheOutputIsSaved() throws Exception {
@@ -70,13 +69,24 @@ class LaneTest {
 
   @Test
   void gateRunsTheQuickAndTheExtendedTests() throws Exception {
-    excludedTags = Tiers.excludedFrom("ci");
+    suiteName = "ci";
 
     ClassResult result = run("", GENEROUS, Slow.class).get(0);
 
     assertThat(result.passed()).isEqualTo(2);
     assertThat(result.failures()).isEmpty();
     assertThat(output(Slow.class)).contains("quick()", "selected()");
+  }
+
+  @Test
+  void releaseCheckRunsOnlyItsOwnTests() throws Exception {
+    suiteName = "release";
+
+    ClassResult result = run("", GENEROUS, Slow.class).get(0);
+
+    assertThat(result.passed()).isEqualTo(1);
+    assertThat(result.failures()).isEmpty();
+    assertThat(output(Slow.class)).contains("packaging()");
   }
 
   @Test
@@ -98,10 +108,10 @@ class LaneTest {
     TestJvm jvm = TestJvm.of(module);
     List<TestClass> classes =
         Stream.of(types).map(type -> new TestClass(module, type.getName(), jvm, Set.of())).toList();
-    Suite suite = new Suite(excludedTags, true, Optional.empty(), timeout, OptionalLong.empty());
+    Suite suite = new Suite(suiteName, true, Optional.empty(), timeout, OptionalLong.empty());
     List<ClassResult> results = new ArrayList<>();
     new Lane(suite, directory.resolve("logs"), (test, result) -> results.add(result))
-        .drain(new Schedule(classes, Durations.parse(List.of())));
+        .drain(new Schedule(classes, Durations.parse(List.of(), suiteName)));
     return results;
   }
 
@@ -151,6 +161,10 @@ class LaneTest {
     void omitted() {
       fail("omitted");
     }
+
+    @Test
+    @Tag("release")
+    void packaging() {}
   }
 
   static class Leaking {

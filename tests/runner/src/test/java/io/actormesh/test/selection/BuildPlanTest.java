@@ -65,6 +65,14 @@ class BuildPlanTest {
   }
 
   @Test
+  void releaseCheckSelectsClassesWithItsTagOnTheClassOrOnAMethod() {
+    assertThat(
+            BuildPlan.of(sources, "release", "KeycloakTest|KotlinProjectTest|RoundRobinTest")
+                .modules())
+        .containsExactly("tests/consumer", "tests/multi-jvm");
+  }
+
+  @Test
   void omittedSlowTestsAreCounted() {
     assertThat(BuildPlan.of(sources, "basic", "ReleasedDataTest|H2ViewTest").incomplete())
         .isEqualTo(2);
@@ -74,9 +82,11 @@ class BuildPlanTest {
   @CsvSource({
     "basic, NoSuchTest, No test class matches 'NoSuchTest'",
     "basic, Subsetting(, Invalid --only: 'Subsetting('",
-    "basic, PostgresViewTest, Add --all",
-    "ci, H2ViewTest, Add --all",
-    "all, SuccessiveCrashesTest, Add --soak"
+    "basic, PostgresViewTest, Pass --all",
+    "ci, H2ViewTest, Pass --all",
+    "all, KeycloakTest, Pass --release",
+    "release, RoundRobinTest, Pass --all",
+    "all, AgedNodeTest, Pass --soak"
   })
   void emptySelectionIsRejectedWithItsFix(String suite, String only, String message) {
     assertThatThrownBy(() -> BuildPlan.of(sources, suite, only)).hasMessageContaining(message);
