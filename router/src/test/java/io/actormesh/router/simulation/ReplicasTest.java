@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.actormesh.router.balance.BalanceSettings;
 import io.actormesh.router.balance.LocalitySettings;
 import io.actormesh.router.balance.LocalitySettings.Mode;
+import io.actormesh.test.OptimizingJvm;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates three replicas that call a service which they all host, with and without locality. */
 @Tag("extended")
+@OptimizingJvm
 class ReplicasTest {
   private static final BalanceSettings DEFAULTS = BalanceSettings.DEFAULTS;
   private static final BalanceSettings WITHOUT_LOCALITY =

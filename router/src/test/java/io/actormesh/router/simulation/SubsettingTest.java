@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.actormesh.router.CallerLocality;
 import io.actormesh.router.CallerRing;
 import io.actormesh.router.balance.BalanceSettings;
+import io.actormesh.test.OptimizingJvm;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests subsetting in virtual time. A server of weight 1 can process 800 calls per second. */
 @Tag("full")
+@OptimizingJvm
 class SubsettingTest {
 
   private static final int SERVERS = 60;

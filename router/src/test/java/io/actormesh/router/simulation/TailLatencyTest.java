@@ -2,6 +2,7 @@ package io.actormesh.router.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.test.OptimizingJvm;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs short versions of the scenarios in {@link BalancingReport}. */
 @Tag("full")
+@OptimizingJvm
 class TailLatencyTest {
 
   private static final long SEED = 1;

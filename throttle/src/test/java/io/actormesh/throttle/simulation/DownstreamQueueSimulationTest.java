@@ -4,6 +4,7 @@ import static io.actormesh.throttle.simulation.Simulation.MILLI;
 import static io.actormesh.throttle.simulation.Simulation.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.test.OptimizingJvm;
 import io.actormesh.throttle.ConcurrencyLimiter;
 import io.actormesh.throttle.adaptive.AdaptiveLimit;
 import io.actormesh.throttle.adaptive.LimitAlgorithm;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * cannot measure the queue delay.
  */
 @Tag("extended")
+@OptimizingJvm
 class DownstreamQueueSimulationTest {
 
   /**

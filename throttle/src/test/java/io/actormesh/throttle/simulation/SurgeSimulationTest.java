@@ -6,6 +6,7 @@ import static io.actormesh.throttle.simulation.Simulation.MILLI;
 import static io.actormesh.throttle.simulation.Simulation.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.actormesh.test.OptimizingJvm;
 import io.actormesh.test.Tier;
 import io.actormesh.throttle.ConcurrencyLimiter;
 import io.actormesh.throttle.simulation.RetryStorm.Protection;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how an instance's queue and default limit tell a surge from harmless changes. */
 @Tag("full")
+@OptimizingJvm
 class SurgeSimulationTest {
 
   private static final int SEEDS = Tier.seeds(5);

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.link.InboundCall;
 import io.actormesh.runtime.link.Refusal;
 import io.actormesh.runtime.link.RefusalReason;
+import io.actormesh.test.OptimizingJvm;
 import io.actormesh.test.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * virtual time.
  */
 @Tag("extended")
+@OptimizingJvm
 class NestedRetryTest {
 
   private static final ActorTestKit KIT =
