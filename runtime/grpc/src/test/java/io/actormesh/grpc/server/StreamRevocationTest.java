@@ -13,7 +13,6 @@ import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.actormesh.runtime.contract.ServiceContract;
-import io.actormesh.runtime.ingress.HttpCaller;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.test.CapturedLogs;
 import io.actormesh.testkit.MeshCluster;
@@ -31,11 +30,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -76,8 +73,6 @@ class StreamRevocationTest {
       """;
 
   private final AtomicInteger running = new AtomicInteger();
-  private final Map<String, CompletionStage<Optional<HttpCaller>>> sessions =
-      new ConcurrentHashMap<>();
   private MeshCluster backend;
   private MeshCluster mesh;
   private Path secret;
@@ -96,11 +91,7 @@ class StreamRevocationTest {
                 (node, index) -> {
                   host(node, "near");
                   node.route("GET /events", (request, clients) -> events())
-                      .authenticator(
-                          (headers, clients) ->
-                              sessions.getOrDefault(
-                                  headers.firstValue("Authorization").orElse(""),
-                                  completedFuture(Optional.empty())));
+                      .authenticator((headers, clients) -> completedFuture(Optional.empty()));
                 })
             .start();
   }
@@ -250,23 +241,5 @@ class StreamRevocationTest {
     assertThat(events).contains("event: error", "MESH-EXPIRED-CREDENTIALS");
     awaitRunning(0);
     await().atMost(TIMEOUT).until(() -> !logged("MESH-EXPIRED-CREDENTIALS", "expired").isEmpty());
-  }
-
-  @Test
-  void authenticatorEndsAStreamByRejectingItButNotByFailing() throws Exception {
-    List<String> names = List.of("failing", "valid", "rejected");
-    names.forEach(name -> sessions.put(name, completedFuture(Optional.of(HttpCaller.of(name)))));
-    var failing = get("/near/events", "failing");
-    var valid = get("/near/events", "valid");
-    awaitRunning(2);
-    sessions.put("failing", CompletableFuture.failedFuture(new IOException("The store is down")));
-    var rejected = get("/near/events", "rejected");
-    awaitRunning(3);
-
-    sessions.put("rejected", CompletableFuture.failedFuture(new SecurityException()));
-
-    assertThat(rejected.get(120, SECONDS)).contains("MESH-BAD-CREDENTIALS");
-    awaitRunning(2);
-    assertThat(List.of(failing, valid)).noneMatch(CompletableFuture::isDone);
   }
 }

@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.config.HttpOptions;
 import io.actormesh.runtime.config.IngressSecurity;
 import io.actormesh.runtime.config.NodeSettings;
@@ -20,8 +19,10 @@ import io.actormesh.runtime.ingress.server.Ingress;
 import io.actormesh.runtime.ingress.stream.StreamSettings;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.policy.SessionPolicy;
+import io.actormesh.runtime.time.Timers;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -33,7 +34,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -64,6 +67,9 @@ public final class IngressFixture implements AutoCloseable {
   /** The time by which the ingress's wall clock is ahead. */
   volatile Duration clockOffset = Duration.ZERO;
 
+  /** The time by which the ingress's monotonic clock is ahead. */
+  volatile Duration tickerOffset = Duration.ZERO;
+
   public final Ingress ingress;
   public final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -88,13 +94,23 @@ public final class IngressFixture implements AutoCloseable {
       @Nullable RequestRecords records,
       List<Route> applicationRoutes)
       throws Exception {
+    this(settings, service, records, applicationRoutes, null);
+  }
+
+  IngressFixture(
+      IngressSettings settings,
+      ExposedService<?> service,
+      @Nullable RequestRecords records,
+      List<Route> applicationRoutes,
+      @Nullable Function<HttpHeaders, CompletionStage<Optional<HttpCaller>>> authenticator)
+      throws Exception {
     wiring =
         new IngressWiring(
             loops,
             "node-1",
             gateway,
             observer,
-            Ticker.system(),
+            new OffsetTimers(),
             () -> Instant.now().plus(clockOffset),
             (RandomGenerator) () -> ThreadLocalRandom.current().nextLong(),
             () -> new PropagatedNames(Set.of("x-tenant"), Set.of(), ""),
@@ -102,7 +118,7 @@ public final class IngressFixture implements AutoCloseable {
             (authorization, write) ->
                 CompletableFuture.completedFuture(authorization.equals("Bearer admin")),
             records,
-            null,
+            authenticator,
             null,
             ApiDeclarations.NONE);
     ingress =
@@ -237,5 +253,17 @@ public final class IngressFixture implements AutoCloseable {
     system.terminate();
     system.getWhenTerminated().toCompletableFuture().join();
     loops.shutdown(Duration.ofSeconds(1)).toCompletableFuture().join();
+  }
+
+  private final class OffsetTimers implements Timers {
+    @Override
+    public long nowNanos() {
+      return Timers.system().nowNanos() + tickerOffset.toNanos();
+    }
+
+    @Override
+    public Timer schedule(Duration delay, Runnable task) {
+      return Timers.system().schedule(delay, task);
+    }
   }
 }

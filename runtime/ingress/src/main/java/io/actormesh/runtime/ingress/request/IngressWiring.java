@@ -1,11 +1,11 @@
 package io.actormesh.runtime.ingress.request;
 
-import io.actormesh.runtime.call.Ticker;
 import io.actormesh.runtime.ingress.HttpCaller;
 import io.actormesh.runtime.ingress.HttpFailure;
 import io.actormesh.runtime.ingress.observe.IngressObserver;
 import io.actormesh.runtime.link.LinkLoops;
 import io.actormesh.runtime.policy.SessionPolicy;
+import io.actormesh.runtime.time.Timers;
 import java.net.http.HttpHeaders;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     ingress@<node>}
  * @param gateway the gateway for calling services
  * @param observer the observer that records request metrics
- * @param ticker the time source for deadlines and latencies
+ * @param ticker the time source for deadlines, latencies and the checks of open streams
  * @param clock the wall clock for checking the validity of certificates and tokens
  * @param random the source of trace IDs and request IDs; must be thread-safe
  * @param baggage supplies the current names of the request headers to propagate with calls
@@ -39,7 +39,7 @@ public record IngressWiring(
     String node,
     CallGateway gateway,
     IngressObserver observer,
-    Ticker ticker,
+    Timers ticker,
     InstantSource clock,
     RandomGenerator random,
     Supplier<PropagatedNames> baggage,

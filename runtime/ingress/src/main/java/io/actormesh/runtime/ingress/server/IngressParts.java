@@ -32,7 +32,6 @@ import io.actormesh.runtime.memory.BufferBudget;
 import io.actormesh.runtime.memory.DefaultLimits;
 import io.actormesh.runtime.memory.MemoryBudget;
 import io.actormesh.runtime.memory.ResourceLimits;
-import io.actormesh.runtime.time.Timers;
 import io.actormesh.throttle.share.SharedLimit;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -150,7 +149,7 @@ final class IngressParts {
     return new StreamCredentials(
         () -> handler.streamCheck(),
         wiring.clock(),
-        Timers.system(),
+        wiring.ticker(),
         system.dispatchers().lookup(DispatcherSelector.blocking()));
   }
 
