@@ -15,15 +15,14 @@ public final class LiveThreads {
    * still detected by its scheduler thread.
    */
   public static Stream<String> names() {
-    return namesExcept(Set.of());
+    return except(Set.of()).map(Thread::getName);
   }
 
-  /** Returns the {@link #names} without the given threads, which earlier tests may have left. */
-  public static Stream<String> namesExcept(Set<Thread> earlier) {
+  /** Returns the threads of {@link #names}, except for those that earlier tests have left. */
+  public static Stream<Thread> except(Set<Thread> earlier) {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> !earlier.contains(thread))
         .filter(Thread::isAlive)
-        .map(Thread::getName)
-        .filter(name -> !name.contains("dispatcher"));
+        .filter(thread -> !thread.getName().contains("dispatcher"));
   }
 }

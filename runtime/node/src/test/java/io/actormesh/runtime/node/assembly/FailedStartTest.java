@@ -17,6 +17,7 @@ import io.actormesh.test.UnusedPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("extended")
@@ -65,16 +65,22 @@ class FailedStartTest {
     assertNoLeaks();
   }
 
-  static Stream<String> steps() {
-    return STEPS.stream();
-  }
-
+  /** Waits for the threads only once, because idle pool threads take a second to end. */
   @Tag("full")
-  @ParameterizedTest
-  @MethodSource("steps")
-  void failedStartLeaksNoThreadsOrPorts(String step) {
-    assertStartFailsAt(step, SETTINGS);
-    assertNoLeaks();
+  @Test
+  void failureOfAnyStepLeaksNoThreadsOrPorts() {
+    Map<Thread, String> stepsByThread = new HashMap<>();
+    for (String step : STEPS) {
+      assertStartFailsAt(step, SETTINGS);
+      await(step).untilAsserted(() -> assertThat(ports).allMatch(UnusedPorts::isFree));
+      threads().forEach(thread -> stepsByThread.putIfAbsent(thread, step));
+    }
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(threads())
+                    .map(thread -> thread.getName() + " of the step " + stepsByThread.get(thread))
+                    .isEmpty());
   }
 
   @Tag("full")
@@ -127,7 +133,7 @@ class FailedStartTest {
                     throw new NoSuchFieldError("LOST");
                   }
                 });
-    assertThatThrownBy(node::start)
+    assertThatThrownBy(node::start, "a failure of the step %s", step)
         .isInstanceOf(StartException.class)
         .hasMessageContainingAll("Node failing failed to start", "NoSuchFieldError: LOST");
   }
@@ -201,10 +207,10 @@ class FailedStartTest {
     assertThat(ports).allMatch(UnusedPorts::isFree);
   }
 
-  /** Returns the names of the live node threads that this class has started. */
-  private static List<String> threads() {
-    return LiveThreads.namesExcept(earlierThreads)
-        .filter(name -> name.startsWith("failing-") || name.startsWith("actormesh-"))
+  /** Returns the live node threads that this class has started. */
+  private static List<Thread> threads() {
+    return LiveThreads.except(earlierThreads)
+        .filter(thread -> thread.getName().matches("(failing|actormesh)-.*"))
         .toList();
   }
 }
