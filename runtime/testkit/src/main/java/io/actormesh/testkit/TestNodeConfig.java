@@ -24,10 +24,8 @@ final class TestNodeConfig {
         cluster {
           host = "127.0.0.1"
           port = 0
-          bind-host = ""
-          bind-port = ""
-          secret = none
-          secret-file = none
+          bind-host = "", bind-port = ""
+          secret = none, secret-file = none
           profile = fast
           arbiter = none
           split-brain.stable-after = 1 s
@@ -44,6 +42,8 @@ final class TestNodeConfig {
         # The test's JVM outlives many meshes.
         coordinated-shutdown { run-by-jvm-shutdown-hook = off, exit-jvm = off }
         log-dead-letters = off
+        # Nodes that are killed together never acknowledge each other's flush.
+        remote.artery.advanced.shutdown-flush-timeout = 100 ms
       }
       """;
 
