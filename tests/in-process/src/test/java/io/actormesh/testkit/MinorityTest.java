@@ -1,7 +1,9 @@
 package io.actormesh.testkit;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.actormesh.runtime.entity.Entities;
 import io.actormesh.runtime.node.MeshNode;
@@ -16,9 +18,11 @@ import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
 
-/** Tests entity management and stream quotas on the smaller side of a partition. */
+/** Tests singletons, entity management and stream quotas on the smaller side of a partition. */
 @Tag("full")
+@Execution(CONCURRENT)
 class MinorityTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -73,6 +77,42 @@ class MinorityTest {
       assertThat(stream.run(last.system())).succeedsWithin(TIMEOUT);
       mesh.kill(last);
     }
+  }
+
+  @Test
+  void minorityNodeStopsSingletonBeforeMajorityCanStartAnother() {
+    try (MeshCluster mesh =
+        MeshCluster.builder()
+            .nodes(3)
+            .config(
+                """
+                actormesh.cluster {
+                  failure-detector { heartbeat-interval = 200 ms, acceptable-pause = 1 s }
+                  split-brain.stable-after = 30 s
+                }
+                """)
+            .each((node, index) -> node.host(Post.CONTRACT, Placement.single(), Post::create))
+            .start()) {
+      mesh.awaitVisible("post", 1);
+      MeshNode host = singletonHost(mesh);
+
+      // MeshCluster.kill is not used here, because it would notify the surviving node of the
+      // crashes.
+      mesh.nodes().stream().filter(node -> node != host).toList().forEach(MeshNode::kill);
+
+      // The lease lasts 9 s with these settings, and up to 35 s on a busy machine.
+      await().atMost(45, SECONDS).until(() -> Post.RUNNING.get() == 0);
+      await().atMost(20, SECONDS).until(() -> host.services().lookup("post").isEmpty());
+      assertThat(host.whenTerminated().toCompletableFuture()).isNotDone();
+    }
+  }
+
+  private static MeshNode singletonHost(MeshCluster mesh) {
+    String name = mesh.node(0).services().lookup("post").get(0).endpoint();
+    return mesh.nodes().stream()
+        .filter(node -> name.startsWith(node.name() + "/"))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static Cluster cluster(MeshNode node) {

@@ -189,41 +189,4 @@ class SingletonPlacementTest {
     assertThatThrownBy(() -> mesh.node(0).withdraw("till").toCompletableFuture().get(25, SECONDS))
         .hasStackTraceContaining("drain the node to move a singleton");
   }
-
-  @Tag("full")
-  @Test
-  void minorityNodeStopsSingletonBeforeMajorityCanStartAnother() {
-    try (MeshCluster mesh =
-        MeshCluster.builder()
-            .nodes(3)
-            .config(
-                """
-                actormesh.cluster {
-                  failure-detector { heartbeat-interval = 200 ms, acceptable-pause = 1 s }
-                  split-brain.stable-after = 30 s
-                }
-                """)
-            .each((node, index) -> node.host(Post.CONTRACT, Placement.single(), Post::create))
-            .start()) {
-      mesh.awaitVisible("post", 1);
-      MeshNode host = singletonHost(mesh);
-
-      // MeshCluster.kill is not used here, because it would notify the surviving node of the
-      // crashes.
-      mesh.nodes().stream().filter(node -> node != host).toList().forEach(MeshNode::kill);
-
-      // The lease lasts 9 s with these settings, and up to 35 s on a busy machine.
-      await().atMost(45, SECONDS).until(() -> Post.RUNNING.get() == 0);
-      await().atMost(20, SECONDS).until(() -> host.services().lookup("post").isEmpty());
-      assertThat(host.whenTerminated().toCompletableFuture()).isNotDone();
-    }
-  }
-
-  private static MeshNode singletonHost(MeshCluster mesh) {
-    String name = mesh.node(0).services().lookup("post").get(0).endpoint();
-    return mesh.nodes().stream()
-        .filter(node -> name.startsWith(node.name() + "/"))
-        .findFirst()
-        .orElseThrow();
-  }
 }
