@@ -38,11 +38,18 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
-/** Tests a keyed service. Nodes 0 to 2 host its entities, and node 3 only calls it. */
+/**
+ * Tests a keyed service. Nodes 0 to 2 host its entities, and node 3 only calls it. The tests that
+ * remove a node run last, because the others need partitions that do not move.
+ */
 @MeshTest(
     nodes = 4,
     config =
@@ -53,6 +60,7 @@ import org.junit.jupiter.api.Test;
         }
         """)
 @Tag("full")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KeyedPlacementTest {
 
   private static final int CALLER = 3;
@@ -71,6 +79,10 @@ class KeyedPlacementTest {
   @BeforeEach
   void awaitService(MeshCluster mesh) {
     mesh.awaitVisible("account", 3);
+  }
+
+  @BeforeAll
+  static void awaitEvenPartitions(MeshCluster mesh) {
     // A new node receives its share of the 64 partitions gradually, and each move restarts
     // entities. On a busy machine, each of up to 42 moves is followed by a pause of 2 s.
     await()
@@ -119,23 +131,12 @@ class KeyedPlacementTest {
       }
     }
 
-    // A few keys may move during the test, because a previous test may have replaced a node.
     Map<Integer, List<Integer>> sums =
         balances.stream()
             .collect(groupingBy(Balance::incarnation, mapping(Balance::sum, toList())));
     assertThat(sums.values()).allMatch(List.of(1, 2, 3, 4)::containsAll);
     assertThat(sums.values()).filteredOn(List.of(1, 2, 3, 4)::equals).hasSizeGreaterThan(20);
-    // A node that a previous test has replaced receives its partitions gradually.
-    await()
-        .atMost(Duration.ofSeconds(60))
-        .untilAsserted(
-            () -> {
-              List<Integer> hosts = new ArrayList<>();
-              for (int i = 0; i < 40; i++) {
-                hosts.add(payAndWait(caller(mesh), "shared-" + i).place());
-              }
-              assertThat(hosts).contains(0, 1, 2);
-            });
+    assertThat(balances).extracting(Balance::place).contains(0, 1, 2);
     Account.assertNoOverlap();
   }
 
@@ -155,6 +156,7 @@ class KeyedPlacementTest {
   }
 
   @Test
+  @Order(Order.DEFAULT + 2)
   void drainMovesKeysWithoutFailedCallsOrDuplicateActors(MeshCluster mesh) throws Exception {
     AtomicBoolean stopped = new AtomicBoolean();
     Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
@@ -206,6 +208,7 @@ class KeyedPlacementTest {
   }
 
   @Test
+  @Order(Order.DEFAULT + 1)
   void keysOfANodeThatCrashedAreServedByTheOthers(MeshCluster mesh) throws Exception {
     List<Balance> lost = new ArrayList<>();
     for (int i = 0; i < 40; i++) {
