@@ -3,6 +3,7 @@ package io.actormesh.testkit;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.Placement;
@@ -22,9 +23,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Tests the reports, the thread pools and the shutdown of a node with blocked entities. */
 @Tag("extended")
+@Execution(CONCURRENT)
 class BlockedEntitiesTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -2,6 +2,7 @@ package io.actormesh.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.Placement;
@@ -21,11 +22,13 @@ import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the nodes that must not outlast a partition. */
 @Tag("full")
+@Execution(CONCURRENT)
 class ExitWithoutMajorityTest {
 
   /** The time for an exit, which CPU starvation can postpone by up to two minutes. */

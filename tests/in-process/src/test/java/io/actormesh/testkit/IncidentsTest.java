@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
+import static org.junit.jupiter.api.parallel.ResourceAccessMode.READ;
+import static org.junit.jupiter.api.parallel.ResourceLockTarget.CHILDREN;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -43,11 +46,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Causes production incidents, and verifies that the mesh check reports each as one finding. */
 @Tag("extended")
+@Execution(CONCURRENT)
+@ResourceLock(value = "cpu", mode = READ, target = CHILDREN)
 class IncidentsTest {
 
   sealed interface Command {}
@@ -386,6 +393,7 @@ class IncidentsTest {
 
   @Tag("full")
   @Test
+  @ResourceLock("cpu") // Other meshes would delay the drains until they time out.
   void rollingUpdateUnderLoadGivesNoProblem() throws Exception {
     ExecutorService operator = Executors.newSingleThreadExecutor();
     try (MeshCluster mesh =

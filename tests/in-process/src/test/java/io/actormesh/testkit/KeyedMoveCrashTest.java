@@ -3,6 +3,7 @@ package io.actormesh.testkit;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.actormesh.router.keyed.MovingPartitions;
 import io.actormesh.runtime.client.ServiceClient;
@@ -15,9 +16,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Tests the crash of a node while a partition is being handed off from it or to it. */
 @Tag("full")
+@Execution(CONCURRENT)
 class KeyedMoveCrashTest {
 
   private static final int NODES = 4;
@@ -25,21 +28,22 @@ class KeyedMoveCrashTest {
 
   @Test
   void allKeysAreServedAfterHandoffSourceCrashes() throws Exception {
-    crashDuringHandoff(MovingPartitions::outgoing);
+    crashDuringHandoff("source-crash-", MovingPartitions::outgoing);
   }
 
   @Test
   void allKeysAreServedAfterHandoffTargetCrashes() throws Exception {
-    crashDuringHandoff(MovingPartitions::incoming);
+    crashDuringHandoff("target-crash-", MovingPartitions::incoming);
   }
 
-  private static void crashDuringHandoff(Function<MovingPartitions, BitSet> moving)
+  /** Uses accounts with the given prefix, because all meshes record their actors in one place. */
+  private static void crashDuringHandoff(String prefix, Function<MovingPartitions, BitSet> moving)
       throws Exception {
     try (MeshCluster mesh = mesh()) {
       mesh.awaitVisible("account", NODES);
       MeshNode caller = mesh.node(NODES);
       ServiceClient<Account.Command> accounts = caller.asService().client(Account.CONTRACT);
-      await().atMost(60, SECONDS).until(() -> hostingNodes(accounts).size() == NODES);
+      await().atMost(60, SECONDS).until(() -> hostingNodes(accounts, prefix).size() == NODES);
       CompletableFuture<Integer> crashing = new CompletableFuture<>();
       var unusedSubscription =
           caller
@@ -59,8 +63,11 @@ class KeyedMoveCrashTest {
 
       // Calls that are sent before the link detects the crash fail, because they may have run on
       // the crashed node.
-      await().atMost(90, SECONDS).ignoreExceptions().until(() -> !hostingNodes(accounts).isEmpty());
-      assertThat(hostingNodes(accounts)).doesNotContain(crashed);
+      await()
+          .atMost(90, SECONDS)
+          .ignoreExceptions()
+          .until(() -> !hostingNodes(accounts, prefix).isEmpty());
+      assertThat(hostingNodes(accounts, prefix)).doesNotContain(crashed);
       Account.assertNoOverlap();
     }
   }
@@ -73,9 +80,9 @@ class KeyedMoveCrashTest {
    * Pays into enough accounts to cover every partition, and returns the indexes of the nodes that
    * host them.
    */
-  private static Set<Integer> hostingNodes(ServiceClient<Account.Command> accounts)
+  private static Set<Integer> hostingNodes(ServiceClient<Account.Command> accounts, String prefix)
       throws Exception {
-    return Account.hostingNodes(accounts, "moving-crash-", 400);
+    return Account.hostingNodes(accounts, prefix, 400);
   }
 
   /** Starts a mesh in which all nodes except the last one host the service. */

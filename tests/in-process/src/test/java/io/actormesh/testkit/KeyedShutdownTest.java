@@ -3,6 +3,7 @@ package io.actormesh.testkit;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.router.keyed.MovingPartitions;
@@ -17,11 +18,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests draining the nodes of a keyed service, including all of them at the same time. */
 @Tag("extended")
+@Execution(CONCURRENT)
 class KeyedShutdownTest {
 
   /**

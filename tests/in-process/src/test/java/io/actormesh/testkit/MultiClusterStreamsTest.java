@@ -228,8 +228,9 @@ class MultiClusterStreamsTest {
   void requestStreamThatProgressesOutlastsTheDeadline() throws Exception {
     setPolicy(clusters.east, "feed", "deadline = 4 s");
 
+    CompletableFuture<Long> stalled = sum(Source.never());
     assertThat(get(sum(Source.range(1, 60).throttle(1, Duration.ofMillis(100))))).isEqualTo(1830);
-    assertThat(failureOf(sum(Source.never()))).hasMessageContaining("the caller's request stream");
+    assertThat(failureOf(stalled)).hasMessageContaining("the caller's request stream");
   }
 
   @Test

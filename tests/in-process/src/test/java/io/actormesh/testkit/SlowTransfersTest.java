@@ -4,6 +4,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
+import static org.junit.jupiter.api.parallel.ExecutionMode.SAME_THREAD;
 
 import ch.qos.logback.classic.Level;
 import io.actormesh.runtime.client.ServiceClient;
@@ -31,16 +33,22 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests transfers that outlast every timeout. Node 1 hosts the service, so each case runs locally
- * and through node 0. The cases of a test run concurrently, because they mostly wait.
+ * and through node 0. The tests and their cases run concurrently, because they mostly wait.
  */
 @Tag("full")
+@Execution(CONCURRENT)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SlowTransfersTest {
   private static final String CONFIG =
       """
@@ -206,6 +214,7 @@ class SlowTransfersTest {
   }
 
   @Test
+  @Order(1) // The longest tests start first.
   void transferThatProgressesOutlastsEveryTimeout() {
     String[] counted = {" 200 ", "\r\n\r\n" + BYTES};
     expect("raw body with nested calls", node -> upload(node, "/raw", RAW, PIECE, PIECES), counted);
@@ -274,6 +283,7 @@ class SlowTransfersTest {
   }
 
   @Test
+  @Order(2)
   void drainReportsTheTransfersThatItAwaitsAndAborts() throws Exception {
     MeshNode node = mesh.start();
     mesh.awaitVisible("locker", 1);
@@ -283,10 +293,9 @@ class SlowTransfersTest {
         Map.of(
             "/relay", maybeStarted,
             "/handler", maybeStarted,
-            "/store/count", maybeStarted,
+            "/store/count?drained", maybeStarted,
             "/spool", notStarted,
             "/length", notStarted);
-    int proxied = store.requests.size();
     List<SlowClient> clients = new ArrayList<>();
     try (var logs = CapturedLogs.of("io.actormesh.runtime.ingress").withLevel(Level.INFO).start();
         InputStream download =
@@ -310,7 +319,7 @@ class SlowTransfersTest {
         String status = upload.getValue().equals(notStarted) ? " 503 " : " 520 ";
         expectations.put(path, new String[] {status, "MESH-DRAINING", upload.getValue()});
       }
-      await().until(() -> store.requests.size() > proxied);
+      await().until(() -> store.requests.stream().anyMatch(line -> line.endsWith("?drained")));
 
       mesh.drain(node);
 
@@ -325,8 +334,10 @@ class SlowTransfersTest {
     }
   }
 
+  /** Runs its cases one after the other, because both expect the same log message. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Execution(SAME_THREAD)
   void drainOfTheServicesNodeFailsAnUploadThatOutlastsIt(boolean blocking) throws Exception {
     Locker locker = new Locker();
     try (MeshCluster own =

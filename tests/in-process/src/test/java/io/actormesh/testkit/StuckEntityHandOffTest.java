@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import io.actormesh.router.keyed.HeldPartitions;
 import io.actormesh.runtime.contract.ServiceContract;
@@ -34,14 +35,23 @@ import org.apache.pekko.cluster.Cluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Tests that partitions move while an entity is blocked, and that its key never runs twice. */
 @Tag("full")
+@Execution(CONCURRENT)
 class StuckEntityHandOffTest {
 
   private static final ServiceContract<Command> CONTRACT =
       ServiceContract.of("meter", Command.class);
   private static final int PARTITIONS = 64;
+
+  /** The drain timeout is long, because its end would terminate the node and free the stuck key. */
+  private static final String CONFIG =
+      """
+      actormesh.services.meter.execution = blocking
+      actormesh.drain { patience = 60 s, grace-period = 90 s }
+      """;
 
   sealed interface Command {}
 
@@ -60,7 +70,7 @@ class StuckEntityHandOffTest {
   private final MeshCluster mesh =
       MeshCluster.builder()
           .nodes(1)
-          .config("actormesh.services.meter.execution = blocking")
+          .config(CONFIG)
           .each((node, index) -> node.host(CONTRACT, Placement.keyed("id"), id -> meter(id, index)))
           .start();
 

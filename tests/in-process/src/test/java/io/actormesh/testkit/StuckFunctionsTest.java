@@ -4,6 +4,8 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
+import static org.junit.jupiter.api.parallel.ExecutionMode.SAME_THREAD;
 
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.ServiceClients;
@@ -21,9 +23,14 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
 
-/** Tests functions that never return. */
+/**
+ * Tests functions that never return. The two tests that log interrupts run one after the other,
+ * because one of them asserts on the log.
+ */
 @Tag("full")
+@Execution(CONCURRENT)
 class StuckFunctionsTest {
 
   sealed interface Command {}
@@ -42,6 +49,7 @@ class StuckFunctionsTest {
   private final AtomicInteger interrupts = new AtomicInteger();
 
   @Test
+  @Execution(SAME_THREAD)
   void overdueFunctionsAreInterruptedAndReportedButOneWayWorkContinues() {
     try (MeshCluster mesh = start("node.interrupt-functions-after = 1 s");
         CapturedLogs logs = CapturedLogs.root().start()) {
@@ -92,6 +100,7 @@ class StuckFunctionsTest {
   }
 
   @Test
+  @Execution(SAME_THREAD)
   void livenessFailsWhileFunctionsThatIgnoreTheirInterruptHoldAllThreads() {
     try (MeshCluster mesh =
         start(

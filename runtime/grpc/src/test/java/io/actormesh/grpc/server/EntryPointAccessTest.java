@@ -2,6 +2,8 @@ package io.actormesh.grpc.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
+import static org.junit.jupiter.api.parallel.ResourceAccessMode.READ;
 
 import ch.qos.logback.classic.Level;
 import io.actormesh.test.CapturedLogs;
@@ -13,12 +15,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs every kind of access rule against proxy routes, other clusters, stored data and pages. */
 @Tag("extended")
+@Execution(CONCURRENT)
 class EntryPointAccessTest {
 
   private static final String RULE_BY_PATH =
@@ -28,6 +33,9 @@ class EntryPointAccessTest {
       """;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
+
+  /** The lock that keeps the requests of other tests out of the captured logs. */
+  private static final String LOGS = "access-and-audit-logs";
 
   @TempDir Path folder;
 
@@ -92,6 +100,7 @@ class EntryPointAccessTest {
   @Tag("full")
   @ParameterizedTest(name = "{0}")
   @MethodSource("rules")
+  @ResourceLock(value = LOGS, mode = READ)
   void ruleDeniesOnlyItsEntryPoints(String kind, String rules, List<List<String>> denied)
       throws Exception {
     try (EntryPoints mesh = new EntryPoints(folder, rules)) {
@@ -110,12 +119,14 @@ class EntryPointAccessTest {
   }
 
   @Test
+  @ResourceLock(value = LOGS, mode = READ)
   void ingressRuleByPathDeniesEveryEntryPointThatItNames() throws Exception {
     ruleDeniesOnlyItsEntryPoints(
         "Ingress rule by path", RULE_BY_PATH, List.of(CALLS, OTHER_CLUSTER, DESCRIPTIONS, HEALTH));
   }
 
   @Test
+  @ResourceLock(value = LOGS, mode = READ)
   void rulesSelectOnlyWhatTheyName() throws Exception {
     String rules =
         """
@@ -137,6 +148,7 @@ class EntryPointAccessTest {
 
   @Tag("full")
   @Test
+  @ResourceLock(LOGS)
   void logsDescribeEveryRequestAndOnlyWritersSeeCauses() throws Exception {
     try (CapturedLogs audit = CapturedLogs.of("actormesh.audit").withLevel(Level.INFO).start();
         CapturedLogs access = CapturedLogs.of("actormesh.access").start();
