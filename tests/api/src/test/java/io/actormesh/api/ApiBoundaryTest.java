@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that internal types stay out of API signatures and out of the published Javadoc. */
+@Tag("extended")
 class ApiBoundaryTest {
 
   private static final Path ROOT = Path.of("../..");
@@ -70,7 +71,6 @@ class ApiBoundaryTest {
   }
 
   @Test
-  @Tag("extended")
   void javadocIsPublishedForExactlyThePackagesThatContainApiTypes() throws IOException {
     assertThat(publishedPackages())
         .as("the sourceFileIncludes of the Javadoc plugin in pom.xml")

@@ -13,12 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the API with {@code api.txt}, the list of signatures that applications may use. Run it
  * with {@code -Dapi.write=true} to add new signatures to the file.
  */
+@Tag("extended")
 class ApiSignatureTest {
 
   private static final Path FILE = Path.of("../../build-config/api.txt");

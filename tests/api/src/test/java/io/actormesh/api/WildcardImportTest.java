@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * ambiguous if two imported packages contain it. Internal types count too, because the compiler
  * imports every public type.
  */
+@Tag("extended")
 class WildcardImportTest {
 
   private static final Path CONFIG = Path.of("../../build-config");

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Crosses every kind of restriction with every entrance. Each cell is enforced, beside a call that
  * the same entrance admits, or the node refuses the combination at startup.
  */
+@Tag("extended")
 class RestrictionMatrixTest {
 
   /** The implementations of {@link IngressRoute} that are not entrances, with the reasons. */

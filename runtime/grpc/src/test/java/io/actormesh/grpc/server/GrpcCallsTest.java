@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("extended")
 class GrpcCallsTest {
 
   public sealed interface Entity {}
@@ -338,7 +339,6 @@ class GrpcCallsTest {
   }
 
   @Test
-  @Tag("extended")
   void deadlineCoversAQuietStreamThatAnswersPings() throws Exception {
     // Unlike grpc-timeout, this header is enforced only by the server.
     Call call = client.call("Count", "to: 1 end: 'wait'", "mesh-deadline", "4s");
@@ -348,7 +348,6 @@ class GrpcCallsTest {
   }
 
   @Test
-  @Tag("extended")
   void clientThatDoesNotReadStopsTheProducerAndIsReset() throws Exception {
     Call call = client.start("Count", DEFAULT).send("to: 1000000 padding: 10000").halfClose();
     await().until(() -> LAB.events.contains("count ended"));
@@ -358,7 +357,6 @@ class GrpcCallsTest {
   }
 
   @Test
-  @Tag("extended")
   void thousandsOfExpiredCallsDoNotCountAsAFlood() throws Exception {
     for (int round = 0; round < 8; round++) {
       List<Call> calls = new ArrayList<>();

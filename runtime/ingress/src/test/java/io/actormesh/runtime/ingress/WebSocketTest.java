@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("extended")
 class WebSocketTest {
 
   private IngressFixture ingress;
@@ -319,7 +320,6 @@ class WebSocketTest {
   }
 
   @Test
-  @Tag("extended")
   void pausedReaderBackpressuresProducerWithoutLosingElements() throws Exception {
     AtomicLong produced = new AtomicLong();
     // Large elements fill the socket buffers with few frames, each of which costs CPU time.

@@ -16,9 +16,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the turns and the limits of lanes on two nodes, in virtual time. */
+@Tag("extended")
 class LaneSchedulingTest {
   private static final ConsumerSettings PLAIN = ConsumerSettings.builtIn("post", "hooks", false);
   private static final ConsumerSettings LANES = lanes(":", LaneLimits.concurrency(8));
