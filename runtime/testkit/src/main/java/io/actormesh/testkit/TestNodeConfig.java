@@ -24,8 +24,10 @@ final class TestNodeConfig {
         cluster {
           host = "127.0.0.1"
           port = 0
-          bind-host = "", bind-port = ""
-          secret = none, secret-file = none
+          bind-host = ""
+          bind-port = ""
+          secret = none
+          secret-file = none
           profile = fast
           arbiter = none
           split-brain.stable-after = 1 s
