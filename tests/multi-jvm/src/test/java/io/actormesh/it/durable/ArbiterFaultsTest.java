@@ -11,15 +11,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Runs transfers through the faults of {@link ArbiterRun}. Every acknowledged transfer must be
  * stored and credited once, no fencing token may go backward, and no stateless request may fail.
+ * Each fault occurs once, and {@code ArbiterSimulationTest} varies the number of nodes.
  */
 @Timeout(value = 12, unit = TimeUnit.MINUTES)
 @Tag("extended")
 @StartsJvms
 @MostlyWaits
+@Execution(ExecutionMode.CONCURRENT)
 @Needs({"iproute2", "nftables"})
 class ArbiterFaultsTest {
 
@@ -32,20 +36,21 @@ class ArbiterFaultsTest {
 
   @Tag("full")
   @Test
-  void twoNodesSurviveAllFaults() throws Exception {
-    run(2, Fault.PAUSE, Fault.PARTITION, Fault.PROMOTION, Fault.SPLIT, Fault.REPLACEMENT);
+  void twoNodesSurviveAPauseASplitAndTheirReplacement() throws Exception {
+    run(2, Fault.PAUSE, Fault.SPLIT, Fault.REPLACEMENT);
   }
 
   @Tag("full")
   @Test
-  void oneOfThreeNodesContinuesAlone() throws Exception {
-    run(3, Fault.PARTITION, Fault.PROMOTION, Fault.PAUSE, Fault.CRASH);
+  void oneOfThreeNodesContinuesAloneOnAPromotedStandby() throws Exception {
+    run(3, Fault.PROMOTION, Fault.PARTITION);
   }
 
   private void run(int nodes, Fault... faults) throws Exception {
     Namespaces.run(
-        ArbiterMesh.java(ArbiterRun.class.getName(), Integer.toString(nodes), folder.toString())
-            .arguments(Stream.of(faults).map(Fault::name).toList()),
-        folder);
+        ArbiterRun.class,
+        folder,
+        Integer.toString(nodes),
+        Stream.of(faults).map(Fault::name).toList());
   }
 }

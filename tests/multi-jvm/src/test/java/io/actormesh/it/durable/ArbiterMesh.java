@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.actormesh.fixtures.Bank;
 import io.actormesh.it.PublicMesh;
 import io.actormesh.test.NodeNetwork;
-import io.actormesh.test.Program;
 import io.actormesh.test.RunningProgram;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -64,7 +63,8 @@ final class ArbiterMesh {
 
   private RunningProgram launch(int node) {
     String name = "n" + node + "-" + ++started;
-    return java("-Dactormesh.warm-up=0s", "-Dactormesh.services.default.access.default=allow")
+    return Namespaces.java()
+        .arguments("-Dactormesh.warm-up=0s", "-Dactormesh.services.default.access.default=allow")
         .arguments("-Dactormesh.admin.tls=off", "-Dactormesh.admin.read=open")
         .arguments(PublicMesh.ALLOW_ANYONE)
         .arguments("-Dactormesh.state.create-tables=on", Bank.class.getName())
@@ -83,12 +83,6 @@ final class ArbiterMesh {
         .env("MESH_STATE_URL", url)
         .env("MESH_STATE_USER", "app")
         .start();
-  }
-
-  static Program java(String... arguments) {
-    return Program.java("-Xmx400m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
-        .arguments("-cp", System.getProperty("java.class.path"))
-        .arguments(arguments);
   }
 
   private RunningProgram process(int node) {

@@ -40,7 +40,7 @@ final class ArbiterRun {
     NodeNetwork network = new NodeNetwork(2 * size);
     String host = NodeNetwork.bridgeAddress();
     this.size = size;
-    primary = PostgresServer.start();
+    primary = PostgresServer.startUnrelated();
     primary.addPlainUser();
     primary.listenAlsoAt(host);
     standby = primary.startStandby();
@@ -63,10 +63,10 @@ final class ArbiterRun {
     clients = new BankClients(mesh.healthy);
   }
 
-  /** Runs the faults. The arguments are the number of nodes, a directory and the faults. */
+  /** Runs the faults. The arguments are a directory, the number of nodes and the faults. */
   public static void main(String[] args) {
     try {
-      new ArbiterRun(Integer.parseInt(args[0]), Path.of(args[1]))
+      new ArbiterRun(Integer.parseInt(args[1]), Path.of(args[0]))
           .run(Stream.of(args).skip(2).map(Fault::valueOf).toList());
     } catch (Exception | AssertionError e) {
       e.printStackTrace();

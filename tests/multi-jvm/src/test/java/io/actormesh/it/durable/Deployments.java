@@ -1,5 +1,6 @@
 package io.actormesh.it.durable;
 
+import static io.actormesh.it.durable.StrayMesh.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.it.durable.StrayMesh.Node;
@@ -7,15 +8,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Successive groups of nodes in a {@link StrayMesh}. No two nodes ever have the same address. */
 final class Deployments {
 
-  /** The option with which new nodes never replace several silent nodes without an operator. */
-  static final String NO_BOUND = "-Dactormesh.cluster.max-time-without-arbiter=unlimited";
-
-  private static final int MACHINES = 8;
+  private static final int MACHINES = 7;
 
   final StrayMesh mesh;
 
@@ -34,12 +31,14 @@ final class Deployments {
     return nodes;
   }
 
-  /** Starts two nodes that exchange no packets with the given nodes. */
-  List<Node> startApartFrom(List<Node> others, String url, String... options) throws IOException {
+  /** Starts nodes that exchange no packets with the given nodes. */
+  List<Node> startApartFrom(List<Node> others, int count, String url, String... options)
+      throws IOException {
     int[] machines = others.stream().mapToInt(Node::machine).toArray();
-    mesh.isolate(nextMachine, machines);
-    mesh.isolate(nextMachine + 1, machines);
-    return start(2, url, options);
+    for (int i = 0; i < count; i++) {
+      mesh.isolate(nextMachine + i, machines);
+    }
+    return start(count, url, options);
   }
 
   /** Starts nodes with the names and directories of former nodes. */
@@ -106,7 +105,7 @@ final class Deployments {
                         text -> assertThat(text).contains(addresses).containsPattern("until \\d")));
     node.awaitReadiness(200);
     node.awaitPing();
-    assertThat(node.process().output()).doesNotContain("TICK");
+    assertThat(node.hasRunSingleton()).isFalse();
   }
 
   /** Waits until running nodes form one mesh, and prints the time until their writes succeeded. */
@@ -123,7 +122,7 @@ final class Deployments {
       node.awaitVoter();
     }
     StrayMesh.patiently("the singleton")
-        .until(() -> nodes.stream().anyMatch(node -> node.process().output().contains("TICK")));
+        .until(() -> nodes.stream().anyMatch(Node::hasRunSingleton));
   }
 
   /**
@@ -134,9 +133,5 @@ final class Deployments {
     for (int key = StrayMesh.KEYS; key < 2 * StrayMesh.KEYS; key++) {
       assertThat(nodes.get(key % nodes.size()).add(key)).isEqualTo("200 " + value);
     }
-  }
-
-  static void report(String interval, long nanos) {
-    System.out.printf(Locale.ROOT, "RESULT %s: %.1f s%n", interval, nanos / 1e9);
   }
 }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -29,6 +30,12 @@ import org.awaitility.core.ConditionFactory;
 
 /** Processes of {@link StrayNode} in network namespaces, with the production guide's settings. */
 final class StrayMesh {
+
+  /** The option with which new nodes never replace several silent nodes without an operator. */
+  static final String NO_BOUND = "-Dactormesh.cluster.max-time-without-arbiter=unlimited";
+
+  /** The option with which new nodes replace several silent nodes after 33 s instead of 123 s. */
+  static final String SHORT_BOUND = "-Dactormesh.cluster.max-time-without-arbiter=30s";
 
   static final int LINK_PORT = 7356;
   static final int KEYS = 12;
@@ -97,6 +104,7 @@ final class StrayMesh {
     void awaitWrites() {
       awaitReadiness(200);
       patiently("writes through " + address())
+          .failFast(() -> !process.isAlive())
           .until(() -> IntStream.range(0, KEYS).allMatch(key -> add(key).startsWith("200 ")));
     }
 
@@ -119,6 +127,10 @@ final class StrayMesh {
       assertThat(process.output()).contains(texts).doesNotContain("TICK", "is ready");
     }
 
+    boolean hasRunSingleton() {
+      return process.output().contains("TICK");
+    }
+
     void awaitTicks(int count) {
       long before = TICK.matcher(process.output()).results().count();
       patiently("the singleton on " + address())
@@ -135,8 +147,6 @@ final class StrayMesh {
 
   private final Path folder;
   private final List<Node> nodes = new ArrayList<>();
-
-  private Map<String, String> protection = Map.of("MESH_SECRET", PublicMesh.SECRET);
 
   StrayMesh(Path folder, int machines) {
     this.folder = folder;
@@ -178,16 +188,15 @@ final class StrayMesh {
             "MESH_STATE_URL", url,
             "MESH_STATE_USER", "shop"));
     variables.put("MESH_ADMIN_TOKEN", TOKEN);
+    variables.put("MESH_SECRET", PublicMesh.SECRET);
     Program program =
-        ArbiterMesh.java(
+        Namespaces.java()
+            // The previous release has its own class path, which lacks this resource.
+            .arguments("-Dconfig.url=" + StrayMesh.class.getResource("/public.conf"))
+            .arguments(
                 "-Dactormesh.warm-up=0s", "-Dactormesh.services.default.access.default=allow")
             .arguments("-Dactormesh.admin.tls=off", "-Dactormesh.state.create-tables=on")
             .arguments("-Dactormesh.keyed.partitions=8", "-Dactormesh.drain.quiet-period=100ms");
-    // The previous release, which has its own class path, needs neither and knows no such variable.
-    if (!List.of(options).contains("-cp")) {
-      variables.putAll(protection);
-      program = program.arguments(PublicMesh.ALLOW_ANYONE);
-    }
     for (String option : options) {
       if (option.startsWith("MESH_")) {
         variables.put(
@@ -212,11 +221,6 @@ final class StrayMesh {
     return node;
   }
 
-  /** Declares the network encrypted, so that later processes can join the previous release. */
-  void useCleartext() {
-    protection = Map.of("MESH_ENCRYPTED_NETWORK", "on");
-  }
-
   void isolate(int machine, int... others) {
     for (int other : others) {
       network.cut(machine, other);
@@ -224,13 +228,21 @@ final class StrayMesh {
     }
   }
 
-  /**
-   * Returns the {@link System#nanoTime} of the ticks of each singleton instance, in the order of
-   * their starts. The given machines are ignored.
-   */
-  List<LongSummaryStatistics> singletons(Integer... otherMeshes) {
+  /** Verifies that nodes stay unready and start no singleton. */
+  static void assertNoTakeover(List<Node> outsiders, Duration duration) {
+    Runnable unready =
+        () -> {
+          for (Node node : outsiders) {
+            assertThat(node.admin("/health/ready")).startsWith("503 ");
+            assertThat(node.hasRunSingleton()).isFalse();
+          }
+        };
+    patiently("unready nodes").failFast(unready::run).during(duration).until(() -> true);
+  }
+
+  /** Returns the {@link System#nanoTime} of the ticks of each singleton, in the order of starts. */
+  List<LongSummaryStatistics> singletons() {
     return nodes.stream()
-        .filter(node -> !List.of(otherMeshes).contains(node.machine()))
         .flatMap(node -> TICK.matcher(node.process().output()).results())
         .collect(
             Collectors.groupingBy(
@@ -242,14 +254,33 @@ final class StrayMesh {
         .toList();
   }
 
-  /** Verifies that no two singletons have run at the same time, except on the given machines. */
-  void assertOneSingleton(Integer... otherMeshes) {
-    List<LongSummaryStatistics> runs = singletons(otherMeshes);
+  /** Verifies that no two singletons have run at the same time. */
+  void assertOneSingleton() {
+    List<LongSummaryStatistics> runs = singletons();
     assertThat(runs).isNotEmpty();
     for (int i = 1; i < runs.size(); i++) {
       assertThat(runs.get(i).getMin())
           .as("the start of singleton %d", i)
           .isGreaterThan(runs.get(i - 1).getMax());
     }
+  }
+
+  /** Prints when the previous singleton stopped after a cut, and the gap until the current one. */
+  void reportStop(String procedure, long cutNanos) {
+    List<LongSummaryStatistics> runs = singletons();
+    long stop = runs.get(runs.size() - 2).getMax();
+    report(procedure + ", from the cut to the singleton's stop", stop - cutNanos);
+    reportGap(procedure);
+  }
+
+  void reportGap(String procedure) {
+    List<LongSummaryStatistics> runs = singletons();
+    report(
+        procedure + ", without a singleton",
+        runs.get(runs.size() - 1).getMin() - runs.get(runs.size() - 2).getMax());
+  }
+
+  static void report(String interval, long nanos) {
+    System.out.printf(Locale.ROOT, "RESULT %s: %.1f s%n", interval, nanos / 1e9);
   }
 }

@@ -13,12 +13,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Tests that a copy of the database and a stray process do not harm a mesh with an arbiter. */
+/**
+ * Tests that a stray or unreachable process does not harm a mesh with an arbiter. {@code
+ * ArbiterCredentialsTest} and {@code DatabaseProceduresTest} have the cases that need no firewall.
+ */
 @Timeout(value = 12, unit = TimeUnit.MINUTES)
 @Tag("extended")
 @StartsJvms
 @MostlyWaits
+@Execution(ExecutionMode.CONCURRENT)
 @Needs({"iproute2", "nftables"})
 class StrayProcessTest {
 
@@ -31,75 +37,25 @@ class StrayProcessTest {
 
   @Tag("full")
   @Test
-  void onlyAHolderOfTheLatestSecretContinuesAStoppedMesh() throws Exception {
-    run(Scenario.OTHER_SECRET);
+  void outsiderTakesOverOnlyWhenAnOperatorSaysSo() throws Exception {
+    run(Scenario.OUTSIDER);
   }
 
   @Tag("full")
   @Test
-  void stagingFormsItsOwnMeshOnADumpAndKeepsItsPolicies() throws Exception {
-    run(Scenario.STAGING);
-  }
-
-  @Tag("full")
-  @Test
-  void nodeOnALogicalReplicaFails() throws Exception {
-    run(Scenario.REPLICA);
-  }
-
-  @Tag("full")
-  @Test
-  void loneNodeStopsItsSingletonBeforeItIsReplaced() throws Exception {
-    run(Scenario.LONE_NODE);
-  }
-
-  @Tag("full")
-  @Test
-  void replacementOfAnIsolatedZoneStartsNoSingletonUntilTheNodesAreDeclaredLost() throws Exception {
-    run(Scenario.ZONE);
-  }
-
-  @Tag("full")
-  @Test
-  void forgottenMachineTakesOverOnlyWhenAnOperatorSaysSo() throws Exception {
-    run(Scenario.FORGOTTEN_MACHINE);
-  }
-
-  @Tag("full")
-  @Test
-  void outsiderWithTheOnlyValidPasswordDoesNotTakeOver() throws Exception {
-    run(Scenario.PASSWORD_OF_OUTSIDER);
-  }
-
-  @Tag("full")
-  @Test
-  void nodeThatRestartsBehindAPartitionIsNotReady() throws Exception {
-    run(Scenario.PARTITION);
-  }
-
-  @Tag("full")
-  @Test
-  void nodeWithAClosedLinkPortHasNoPartitions() throws Exception {
-    run(Scenario.LINK_PORT);
-  }
-
-  @Tag("full")
-  @Test
-  void passwordRotationStallsNoRollout() throws Exception {
-    run(Scenario.PASSWORD_ROTATION);
+  void nodeThatTheMembersCannotReachIsNotReady() throws Exception {
+    run(Scenario.UNREACHABLE);
   }
 
   @Tag("full")
   @Test
   @UsesRelease
-  void meshIsUpdatedFromThePreviousReleaseAndRolledBack(EarlierRelease release) throws Exception {
+  void previousReleaseSharesAMeshAndReplacesALoneNodeOnlyAfterItHasStopped(EarlierRelease release)
+      throws Exception {
     run(Scenario.RELEASES, release.jvmOptionsFor(StrayNode.class));
   }
 
   private void run(Scenario scenario, String... release) throws Exception {
-    Namespaces.run(
-        ArbiterMesh.java(StrayRun.class.getName(), scenario.name(), folder.toString())
-            .arguments(List.of(release)),
-        folder);
+    Namespaces.run(StrayRun.class, folder, scenario.name(), List.of(release));
   }
 }
