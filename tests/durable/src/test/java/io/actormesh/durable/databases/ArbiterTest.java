@@ -31,9 +31,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests nodes whose only discovery method is the arbiter, and which have no directory. */
 @Tag("full")
+@Execution(ExecutionMode.CONCURRENT)
 class ArbiterTest {
 
   private static final String POLICY = "/mesh/v1/policies/diary";
@@ -180,7 +183,7 @@ class ArbiterTest {
         ConfigFactory.parseString(
             server.settings()
                 + "actormesh { cluster.arbiter = postgresql, services.diary.deadline = 30 s }\n"
-                + ("actormesh {" + settings + "}"));
+                + ("actormesh { drain.quiet-period = 100 ms, " + settings + "}"));
     MeshNode node =
         MeshNode.builder()
             .config(config.withFallback(ConfigFactory.load()))

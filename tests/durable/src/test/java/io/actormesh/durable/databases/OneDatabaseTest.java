@@ -41,9 +41,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests that the hosts of a service use only one database. */
 @Tag("extended")
+@Execution(ExecutionMode.CONCURRENT)
 class OneDatabaseTest {
 
   private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -193,11 +196,15 @@ class OneDatabaseTest {
       String readOnly = replica.createDatabase("shop");
       Sql.execute(readOnly, "set global read_only = on");
 
-      for (String url : List.of(copy, readOnly)) {
-        Node stray = start("stray", url, "actormesh.discovery.join-timeout = 5 s", first);
-        assertThatThrownBy(stray::running)
-            .hasMessageContainingAll("failed to join", url + " is not the database " + production);
-      }
+      String timeout = "actormesh.discovery.join-timeout = 5 s";
+      Map.of(
+              copy, start("on-copy", copy, timeout, first),
+              readOnly, start("read-only", readOnly, timeout, first))
+          .forEach(
+              (url, stray) ->
+                  assertThatThrownBy(stray::running)
+                      .hasMessageContainingAll(
+                          "failed to join", url + " is not the database " + production));
       Node second = start("second", production.replace("127.0.0.1", "localhost"), "", first);
       await().atMost(60, SECONDS).until(() -> second.partitionOwners() == 2);
       second.appendToAll(2);

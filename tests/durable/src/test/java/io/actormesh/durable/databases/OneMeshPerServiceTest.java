@@ -27,9 +27,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests that no process forms a second mesh for a service on one database. */
 @Tag("extended")
+@Execution(ExecutionMode.CONCURRENT)
 class OneMeshPerServiceTest {
 
   private static final String ARBITER = "cluster.arbiter = postgresql";
@@ -138,21 +141,8 @@ class OneMeshPerServiceTest {
 
   @Tag("full")
   @Test
-  void meshThatHasFormedWithoutItsDatabaseStopsWhenItFindsTheOtherMesh() throws Exception {
-    MeshNode production = get(start(diaries("diary"), ""));
-    String user = database.name() + "_late";
-    MeshNode laptop =
-        get(start(diaries("diary"), "policies.directory = none, state.user = " + user));
-
-    database.execute("create user " + user + " superuser");
-
-    laptop.whenTerminated().toCompletableFuture().get(90, SECONDS);
-    assertThat(append(production)).isEqualTo(1);
-  }
-
-  @Tag("full")
-  @Test
-  void meshThatHasFormedWithoutItsDatabaseCommitsNothingBeforeItsRejection() throws Exception {
+  void meshThatHasFormedWithoutItsDatabaseCommitsNothingAndStopsWhenItFindsTheOtherMesh()
+      throws Exception {
     MeshNode first = get(start(diaries("diary"), ""));
     assertThat(append(first)).isEqualTo(1);
     String user = database.name() + "_rejected";
@@ -161,19 +151,23 @@ class OneMeshPerServiceTest {
 
     try (CapturedLogs log = CapturedLogs.root().start()) {
       database.execute("create user " + user + " superuser");
+      // The log also has the messages of concurrent tests.
+      String reason = "already runs diary on the database " + database.url() + ".";
       ServiceClient<Diary.Command> client = laptop.asService().client(Diary.CONTRACT);
       await()
           .atMost(90, SECONDS)
           .until(
               () -> {
                 var unused = client.<Integer>ask(to -> new Diary.Append("bob", "text", to));
-                return log.messages().stream().anyMatch(line -> line.contains("is shutting down"));
+                return log.messages().stream()
+                    .anyMatch(line -> line.contains("is shutting down") && line.contains(reason));
               });
-      log.awaitMessage("is shutting down because", "already runs diary");
+      log.awaitMessage("is shutting down because", reason);
     }
 
     get(laptop.whenTerminated());
     assertThat(database.count("event_journal where persistence_id = 'diary|bob'")).isZero();
+    assertThat(append(first)).isEqualTo(2);
   }
 
   @Tag("full")

@@ -34,11 +34,14 @@ import org.apache.pekko.Done;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes the history of the database under running nodes, whose user has no special rights. */
 @Tag("extended")
+@Execution(ExecutionMode.CONCURRENT)
 class PromotionTest {
 
   private static final List<String> ACCOUNTS =

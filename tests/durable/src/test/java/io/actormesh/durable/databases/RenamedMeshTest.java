@@ -30,9 +30,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests the warning about the runtime policies of a former {@code cluster.name}. */
 @Tag("full")
+@Execution(ExecutionMode.CONCURRENT)
 class RenamedMeshTest {
 
   private static final String POLICIES = "/mesh/v1/policies/";
@@ -69,7 +72,10 @@ class RenamedMeshTest {
 
     MeshNode renamed = start(diaries("diary"), "store", ARBITER);
 
-    assertThat(log.messages()).singleElement().asString().contains("[default, diary]", "'shop'");
+    assertThat(warnings())
+        .singleElement()
+        .asString()
+        .contains("[default, diary]", "'" + mesh("shop") + "'");
     assertThat(ViewAdmin.get(renamed, "/health/ready")).contains(WARNING);
     assertThat(ViewAdmin.get(renamed, "/mesh/v1/check")).contains(WARNING, "UPDATE");
     assertThat(renamed.ready()).isTrue();
@@ -98,7 +104,7 @@ class RenamedMeshTest {
     put(former, "inbox", "deadline = 17 s");
 
     MeshNode renamed = start(inbox(), "store", ARBITER);
-    assertThat(log.messages()).isEmpty();
+    assertThat(warnings()).isEmpty();
 
     get(former.drain());
     await().atMost(60, SECONDS).until(() -> hasWarning(renamed));
@@ -117,25 +123,26 @@ class RenamedMeshTest {
     get(other.drain());
     assertThat(hasWarning(start(inbox(), "mail", ARBITER))).isFalse();
 
-    assertThat(log.messages()).isEmpty();
+    assertThat(warnings()).isEmpty();
   }
 
   @Test
   void filesOfTheFormerNameAreReportedUntilTheyAreMoved(@TempDir Path folder) throws Exception {
-    Path before = folder.resolve("actormesh-policies/shop/n1");
-    Path after = folder.resolve("actormesh-policies/store/n1");
+    Path before = folder.resolve("actormesh-policies/" + mesh("shop") + "/n1");
+    Path after = folder.resolve("actormesh-policies/" + mesh("store") + "/n1");
     MeshNode former = start(inbox(), "shop", NO_DATABASE + inDirectory(before));
     put(former, "inbox", "deadline = 17 s");
     get(former.drain());
 
-    Path unrelated = folder.resolve("actormesh-policies/post/n1");
+    Path unrelated = folder.resolve("actormesh-policies/" + mesh("post") + "/n1");
     assertThat(hasWarning(start(diaries("letters"), "post", inDirectory(unrelated)))).isFalse();
     MeshNode renamed = start(inbox(), "store", inDirectory(after));
 
-    assertThat(log.messages())
+    assertThat(warnings())
         .singleElement()
         .asString()
-        .contains("'shop'", "move inbox.policy.json from " + before + " to " + after);
+        .contains(
+            "'" + mesh("shop") + "'", "move inbox.policy.json from " + before + " to " + after);
     assertThat(ViewAdmin.get(renamed, "/mesh/v1/check")).contains(WARNING);
 
     Files.move(before.resolve("inbox.policy.json"), after.resolve("inbox.policy.json"));
@@ -145,12 +152,21 @@ class RenamedMeshTest {
     assertThat(hasWarning(restarted)).isFalse();
   }
 
+  /** Returns a mesh name that distinguishes this test's log messages from those of the others. */
+  private String mesh(String name) {
+    return name + "-" + database.name();
+  }
+
+  private List<String> warnings() {
+    return log.messages().stream().filter(message -> message.contains(mesh("") + "'")).toList();
+  }
+
   private static String inDirectory(Path directory) {
     return "node.name = n1, policies.directory = \"" + directory + "\"";
   }
 
   private String statement(String keyword) {
-    String warning = log.messages().get(0);
+    String warning = warnings().get(0);
     int start = warning.indexOf(keyword);
     return warning.substring(start, warning.indexOf(';', start) + 1);
   }
@@ -189,12 +205,12 @@ class RenamedMeshTest {
     return MeshNode.builder().host(inbox.contract, inbox::create);
   }
 
-  private MeshNode start(MeshNodeBuilder builder, String mesh, String settings) {
+  private MeshNode start(MeshNodeBuilder builder, String name, String settings) {
     String url =
         database.url() + (database.url().contains("?") ? "&" : "?") + "currentSchema=%22Ours%22";
     String text =
         database.settings()
-            + ("actormesh { state.url = \"" + url + "\", cluster.name = " + mesh + " }\n")
+            + ("actormesh { state.url = \"" + url + "\", cluster.name = " + mesh(name) + " }\n")
             + "actormesh { state.connections = 2, keyed.partitions = 4 }\n"
             + ("actormesh { drain.quiet-period = 100 ms, " + settings + " }");
     MeshNode node =

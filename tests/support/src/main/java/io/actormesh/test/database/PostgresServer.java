@@ -138,7 +138,7 @@ public final class PostgresServer implements PostgresDatabase {
                 "--port=" + port,
                 "--listen_addresses=" + addresses,
                 "--unix_socket_directories=",
-                "--max_connections=60",
+                "--max_connections=100",
                 "--fsync=" + fsync));
     try {
       await().atMost(120, SECONDS).ignoreExceptions().until(this::acceptsConnections);
