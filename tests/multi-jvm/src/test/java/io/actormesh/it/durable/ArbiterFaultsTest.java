@@ -36,14 +36,14 @@ class ArbiterFaultsTest {
 
   @Tag("full")
   @Test
-  void twoNodesSurviveAPauseASplitAndTheirReplacement() throws Exception {
-    run(2, Fault.PAUSE, Fault.SPLIT, Fault.REPLACEMENT);
+  void twoNodesSurviveAPauseAPromotionASplitAndTheirReplacement() throws Exception {
+    run(2, Fault.PAUSE, Fault.PROMOTION, Fault.SPLIT, Fault.REPLACEMENT);
   }
 
   @Tag("full")
   @Test
-  void oneOfThreeNodesContinuesAloneOnAPromotedStandby() throws Exception {
-    run(3, Fault.PROMOTION, Fault.PARTITION);
+  void oneOfThreeNodesContinuesAlone() throws Exception {
+    run(3, Fault.PARTITION);
   }
 
   private void run(int nodes, Fault... faults) throws Exception {

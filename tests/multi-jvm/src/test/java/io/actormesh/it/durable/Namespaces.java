@@ -37,6 +37,10 @@ final class Namespaces {
             .collect(Collectors.joining(File.pathSeparator));
     String archives = System.getProperty(ARCHIVES, "");
     return Program.java("-Xmx400m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")
+        // A metaspace that grows causes full collections during the startup.
+        .arguments("-XX:MetaspaceSize=200m")
+        // JVMs in different PID namespaces would compete for one file of performance counters.
+        .arguments("-XX:-UsePerfData")
         .arguments("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote")
         .arguments("-Xlog:cds=off", "-Xlog:cds+dynamic=off", "-D" + ARCHIVES + "=" + archives)
         .arguments(
