@@ -115,8 +115,8 @@ final class StrayRun {
     b.stop();
     a.stop();
     outsider.awaitReadiness(503, "never takes over");
-    // A successor would take over as soon as the members have left.
-    StrayMesh.assertNoTakeover(List.of(outsider), Duration.ofSeconds(10));
+    // This exceeds every wait that precedes a takeover from members that have left.
+    StrayMesh.assertNoTakeover(List.of(outsider), Duration.ofSeconds(45));
 
     declareLost(outsider, join(0, withPasswordFile(members)), b);
   }
