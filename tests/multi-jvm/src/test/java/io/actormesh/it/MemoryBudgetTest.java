@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills each kind of buffer up to its default limit on nodes with 256 MiB of heap and 128 MiB of
+ * Fills each kind of buffer up to its default limit on nodes with 128 MiB of heap and 64 MiB of
  * direct memory. Ordinary requests and health probes must succeed throughout.
  */
 @Tag("extended")
@@ -70,8 +70,8 @@ class MemoryBudgetTest {
   private static JvmNodeBuilder smallNode(String name) {
     return mesh.node(name)
         .jvm(
-            "-Xmx256m",
-            "-XX:MaxDirectMemorySize=128m",
+            "-Xmx128m",
+            "-XX:MaxDirectMemorySize=64m",
             // All test connections come from one address. Trusting that address exempts them from
             // the per-address limit on new connections.
             "-Dactormesh.ingress.trusted-proxies=127.0.0.1");
@@ -93,7 +93,7 @@ class MemoryBudgetTest {
   void slowUploads() throws Exception {
     String request = WireBytes.post("/bulk/upload", ONE_VALUE);
     exhaustBudget(
-        host, BODIES, 400, crowd -> crowd.send(request.substring(0, request.length() - 1)));
+        host, BODIES, 200, crowd -> crowd.send(request.substring(0, request.length() - 1)));
   }
 
   @Tag("full")
@@ -104,7 +104,7 @@ class MemoryBudgetTest {
       WireBytes.http2Post(frames, stream, "/bulk/upload");
       WireBytes.http2Data(frames, stream, ONE_VALUE.substring(0, 16_000));
     }
-    exhaustBudget(host, BODIES, 60, crowd -> crowd.send(frames.toByteArray()));
+    exhaustBudget(host, BODIES, 30, crowd -> crowd.send(frames.toByteArray()));
   }
 
   @Tag("full")
@@ -117,7 +117,7 @@ class MemoryBudgetTest {
     String body = zipped.toString(StandardCharsets.ISO_8859_1);
     String request =
         WireBytes.post("/stuck/ask", body, "Content-Encoding: gzip", "Mesh-Deadline: 5s");
-    exhaustBudget(edge, BODIES, 400, crowd -> crowd.send(request));
+    exhaustBudget(edge, BODIES, 200, crowd -> crowd.send(request));
   }
 
   @Test
@@ -134,7 +134,7 @@ class MemoryBudgetTest {
   @Test
   void incompleteRequestHeaders() throws Exception {
     String head = "GET / HTTP/1.1\r\nHost: a\r\nCookie: " + "x".repeat(70_000);
-    exhaustBudget(host, BUFFERS, 2500, crowd -> crowd.send(head));
+    exhaustBudget(host, BUFFERS, 1250, crowd -> crowd.send(head));
   }
 
   @Tag("full")
@@ -144,42 +144,42 @@ class MemoryBudgetTest {
     for (int type : new int[] {1, 9, 9, 9}) {
       WireBytes.frame(frames, type, 0, 1, new byte[16_000]);
     }
-    exhaustBudget(host, BUFFERS, 2500, crowd -> crowd.send(frames.toByteArray()));
+    exhaustBudget(host, BUFFERS, 1250, crowd -> crowd.send(frames.toByteArray()));
   }
 
   @Tag("full")
   @Test
   void pipelinedRequests() throws Exception {
     String slow = WireBytes.post("/probe/look", "{\"millis\":10000}");
-    exhaustBudget(host, BUFFERS, 200, crowd -> crowd.send(slow + WireBytes.get("/").repeat(5000)));
+    exhaustBudget(host, BUFFERS, 100, crowd -> crowd.send(slow + WireBytes.get("/").repeat(5000)));
   }
 
   @Tag("full")
   @Test
   void unreadResponses() throws Exception {
     String request = WireBytes.post("/bulk/download", "{\"bytes\":4000000}");
-    exhaustBudget(host, BUFFERS, 200, crowd -> crowd.send(request.repeat(2)));
+    exhaustBudget(host, BUFFERS, 100, crowd -> crowd.send(request.repeat(2)));
   }
 
   @Tag("full")
   @Test
   void largeRepliesOverALink() throws Exception {
     String request = WireBytes.post("/bulk/download", "{\"bytes\":4000000}");
-    exhaustBudget(edge, BUFFERS, 200, crowd -> crowd.send(request.repeat(2)));
+    exhaustBudget(edge, BUFFERS, 100, crowd -> crowd.send(request.repeat(2)));
   }
 
   @Tag("full")
   @Test
   void unreadStreamsOverALink() throws Exception {
     String request = WireBytes.post("/bulk/watch", "{\"bytes\":100000}");
-    exhaustBudget(edge, LINKS, 500, crowd -> crowd.send(request));
+    exhaustBudget(edge, LINKS, 250, crowd -> crowd.send(request));
   }
 
   @Tag("full")
   @Test
   void incompleteStreamLines() throws Exception {
     String head = WireBytes.postHead("/bulk/feed", "application/x-ndjson", 2_000_000);
-    exhaustBudget(host, BUFFERS, 400, crowd -> crowd.send(head + "x".repeat(1_000_000)));
+    exhaustBudget(host, BUFFERS, 200, crowd -> crowd.send(head + "x".repeat(1_000_000)));
   }
 
   @Tag("full")
@@ -188,7 +188,7 @@ class MemoryBudgetTest {
     exhaustBudget(
         host,
         BUFFERS,
-        400,
+        200,
         crowd -> sendOverWebSockets(crowd, WireBytes.webSocketFrame(0x81, 1_000_000, 1)));
   }
 
@@ -198,7 +198,7 @@ class MemoryBudgetTest {
     exhaustBudget(
         host,
         BUFFERS,
-        400,
+        200,
         crowd -> sendOverWebSockets(crowd, WireBytes.webSocketFrame(0x01, 1_000_000, 0)));
   }
 
@@ -207,7 +207,7 @@ class MemoryBudgetTest {
   void webSocketPingsWhosePongsAreNotRead() throws Exception {
     String ping = new String(WireBytes.webSocketFrame(0x89, 125, 0), StandardCharsets.ISO_8859_1);
     try (NonReadingClients crowd = new NonReadingClients(host.uri("/").getPort(), 4)) {
-      sendOverWebSockets(crowd, ping.repeat(300_000).getBytes(StandardCharsets.ISO_8859_1));
+      sendOverWebSockets(crowd, ping.repeat(150_000).getBytes(StandardCharsets.ISO_8859_1));
       assertHealthy(host);
       report(host, BUFFERS);
     }
@@ -216,7 +216,7 @@ class MemoryBudgetTest {
   @Tag("full")
   @Test
   void idleConnections() throws Exception {
-    try (NonReadingClients crowd = new NonReadingClients(host.uri("/").getPort(), 4500)) {
+    try (NonReadingClients crowd = new NonReadingClients(host.uri("/").getPort(), 2250)) {
       crowd.send(WireBytes.http2().toByteArray());
       await().atMost(TIMEOUT).until(() -> host.log().contains("raise -Xmx"));
       assertHealthy(host);
