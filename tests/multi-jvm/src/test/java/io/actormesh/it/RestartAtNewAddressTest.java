@@ -34,11 +34,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restarts crashed nodes at different loopback addresses with their previous data directories. */
+@Execution(ExecutionMode.CONCURRENT)
 @Tag("full")
 class RestartAtNewAddressTest {
 
@@ -59,76 +61,81 @@ class RestartAtNewAddressTest {
   @AfterEach
   void stop() {
     executor.shutdownNow();
-    crash(List.copyOf(running));
+    crashAll();
   }
 
-  @ParameterizedTest(name = "{1} of {0} nodes return, named: {2}")
-  @CsvSource({"1, 1, true", "1, 1, false", "3, 2, true", "3, 2, false"})
-  void majorityRestoresClusterWithSameIdAndPolicies(int size, int returning, boolean named)
-      throws Exception {
-    crashAndRestore(size, returning, named);
+  @ParameterizedTest(name = "named: {0}")
+  @ValueSource(booleans = {true, false})
+  void singleNodeRestoresItsCluster(boolean named) throws Exception {
+    List<MeshNode> first = startAll(1, 1, named);
+    setPolicy(first.get(0));
+    String id = awaitClusterId(1, 1);
+
+    crashAndRestore(11, 1, named, id);
+
+    // An older file has neither the cluster ID nor the node's own address.
+    crashAll();
+    Path file = membersFile(0).orElseThrow();
+    ObjectNode content = (ObjectNode) JSON.readTree(file.toFile());
+    JSON.writeValue(file.toFile(), content.retain("format", "changedAt", "members"));
+    assertThat(members(startAll(21, 1, named).get(0))).isEqualTo(1);
+  }
+
+  @ParameterizedTest(name = "named: {0}")
+  @ValueSource(booleans = {true, false})
+  void oneNodeRejoinsAndTwoOfThreeRestoreTheCluster(boolean named) throws Exception {
+    List<MeshNode> first = startAll(1, 3, named);
+    setPolicy(first.get(0));
+    String id = awaitClusterId(3, 3);
+
+    crash(List.of(first.get(0)));
+    MeshNode rejoined = start(0, 11, named, List.of(11)).get(60, SECONDS);
+    await().atMost(TIMEOUT).until(() -> members(rejoined) == 3);
+    assertThat(awaitClusterId(3, 3)).isEqualTo(id);
+
+    crashAndRestore(21, 2, named, id);
+
+    var unused = start(2, 23, named, List.of(21, 22, 23)).get(60, SECONDS);
+    assertThat(awaitClusterId(3, 3)).isEqualTo(id);
+    assertOtherClusterAtStoredAddressIsIgnored(named, id);
   }
 
   @Tag("soak")
   @ParameterizedTest(name = "named: {0}")
   @ValueSource(booleans = {true, false})
   void allNodesRestoreClusterWithSameIdAndPolicies(boolean named) throws Exception {
-    crashAndRestore(3, 3, named);
+    setPolicy(startAll(1, 3, named).get(0));
+
+    crashAndRestore(11, 3, named, awaitClusterId(3, 3));
   }
 
-  private void crashAndRestore(int size, int returning, boolean named) throws Exception {
-    List<MeshNode> before = startAll(1, size, named);
-    URI policy = admin(before.get(0), "policies/probe");
-    assertThat(Http.put(policy, "deadline = 7 s").status()).isEqualTo(200);
-    String id = awaitClusterId(size, size);
-    crash(before);
+  private static void setPolicy(MeshNode node) throws IOException {
+    assertThat(Http.put(admin(node, "policies/probe"), "deadline = 7 s").status()).isEqualTo(200);
+  }
 
-    List<MeshNode> after = startAll(11, returning, named);
+  /** Crashes all nodes, and asserts that the returning ones keep the cluster ID and the policy. */
+  private void crashAndRestore(int firstHost, int returning, boolean named, String id)
+      throws IOException {
+    crashAll();
+
+    List<MeshNode> restored = startAll(firstHost, returning, named);
 
     assertThat(awaitClusterId(returning, returning)).isEqualTo(id);
-    for (MeshNode node : after) {
+    for (MeshNode node : restored) {
       assertThat(Http.get(admin(node, "policies"))).contains("7 s");
     }
   }
 
-  @ParameterizedTest(name = "named: {0}")
-  @ValueSource(booleans = {true, false})
-  void oneNodeRejoinsTheRunningCluster(boolean named) throws Exception {
-    List<MeshNode> before = startAll(1, 3, named);
-    String id = awaitClusterId(3, 3);
-    crash(List.of(before.get(0)));
-
-    MeshNode restarted = start(0, 11, named, List.of(11)).get(60, SECONDS);
-
-    assertThat(awaitClusterId(3, 3)).isEqualTo(id);
-    await().atMost(TIMEOUT).until(() -> members(restarted) == 3);
-  }
-
-  @ParameterizedTest(name = "named: {0}")
-  @ValueSource(booleans = {true, false})
-  void membersFileOfPreviousReleaseWorksAtNewAddress(boolean named) throws Exception {
-    List<MeshNode> before = startAll(1, 1, named);
-    var unusedId = awaitClusterId(1, 1);
-    crash(before);
-    Path file = membersFile(0).orElseThrow();
-    ObjectNode content = (ObjectNode) JSON.readTree(file.toFile());
-    JSON.writeValue(file.toFile(), content.retain("format", "changedAt", "members"));
-
-    assertThat(members(startAll(11, 1, named).get(0))).isEqualTo(1);
-  }
-
-  @ParameterizedTest(name = "named: {0}")
-  @ValueSource(booleans = {true, false})
-  void nodeDoesNotJoinDifferentClusterAtStoredAddress(boolean named) throws Exception {
-    List<MeshNode> before = startAll(1, 3, named);
-    String id = awaitClusterId(3, 3);
-    crash(before);
-    MeshNode foreignNode = start(3, 3, named, List.of(3)).get(60, SECONDS);
+  /** Crashes the nodes on the hosts 21 to 23, and lets another cluster take the last address. */
+  private void assertOtherClusterAtStoredAddressIsIgnored(boolean named, String id)
+      throws Exception {
+    crashAll();
+    MeshNode foreignNode = start(3, 23, named, List.of(23)).get(60, SECONDS);
     await().atMost(TIMEOUT).until(() -> !clusterId(3, 1).isEmpty());
 
-    List<MeshNode> after = startAll(1, 2, named);
+    List<MeshNode> restored = startAll(21, 2, named);
 
-    await().atMost(TIMEOUT).until(() -> members(after.get(0)) == 2);
+    await().atMost(TIMEOUT).until(() -> members(restored.get(0)) == 2);
     assertThat(members(foreignNode)).isEqualTo(1);
     assertThat(awaitClusterId(2, 2)).isEqualTo(id).isNotEqualTo(clusterId(3, 1));
   }
@@ -190,6 +197,10 @@ class RestartAtNewAddressTest {
           return node;
         },
         executor);
+  }
+
+  private void crashAll() {
+    crash(List.copyOf(running));
   }
 
   private void crash(List<MeshNode> nodes) {
