@@ -10,12 +10,13 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * A node that can host the {@link Beacon} singleton with its fencing token, and hosts entities and
- * a stateless service that reply with their identity.
+ * two stateless services that reply with their identity.
  */
 public final class BeaconNode {
 
   private static final ServiceContract<Command> CELLS = ServiceContract.of("cell", Command.class);
   private static final ServiceContract<Command> PAGES = ServiceContract.of("page", Command.class);
+  private static final ServiceContract<Command> NOTES = ServiceContract.of("note", Command.class);
 
   sealed interface Command {}
 
@@ -32,6 +33,8 @@ public final class BeaconNode {
         .expose(CELLS, http -> http.post("/cells/{cell}", Identify.class))
         .host(PAGES, () -> entity(Identity.create(0)))
         .expose(PAGES, http -> http.post("/pages/{cell}", Identify.class))
+        .host(NOTES, () -> entity(Identity.create(0)))
+        .expose(NOTES, http -> http.post("/notes/{cell}", Identify.class))
         .start();
   }
 
