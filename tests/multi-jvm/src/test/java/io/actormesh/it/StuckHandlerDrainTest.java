@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
+import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
+import io.actormesh.testkit.jvm.JvmNodeBuilder;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -13,13 +15,22 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.TestMethodOrder;
 
-/** Tests SIGTERM on a node with a handler that never returns, with the default timeouts. */
+/**
+ * Tests SIGTERM on a node with a handler that never returns. The tests share a mesh, in which the
+ * node that takes over in one test is the stuck node of the next. Only the last test waits for the
+ * default {@code drain.patience}.
+ */
+@JvmMeshTest(value = StuckHandlerNode.class, seeds = 4)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("extended")
 @StartsJvms
 class StuckHandlerDrainTest {
@@ -28,41 +39,62 @@ class StuckHandlerDrainTest {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  @Tag("full")
-  @ParameterizedTest
-  @CsvSource({"stateless, 143", "single, 255"})
-  void nodeAbandonsTheHandlerAndAnotherNodeTakesOverAfterItsExit(String service, int exitCode)
-      throws Exception {
-    try (JvmMesh mesh = JvmMesh.of(StuckHandlerNode.class, 1)) {
-      JvmNode stuck = mesh.start("stuck").get(0);
-      await().atMost(TIMEOUT).until(() -> repliesItself(stuck, service));
-      assertThat(visit(stuck, service, "stuck")).contains("\"stuck\"");
-      JvmNode other = mesh.start("other").get(0);
+  private static final String SHORT_PATIENCE = "-Dactormesh.drain.patience=4s";
 
-      long startNanos = System.nanoTime();
-      stuck.sigterm();
-      if (!service.equals("stateless")) {
-        // No second actor may reply while the first one is running.
-        await().atMost(TIMEOUT).until(() -> repliesItself(other, service) || !stuck.alive());
-        assertThat(stuck.alive()).as(mesh::logs).isFalse();
-      }
+  /** The only member of the mesh between two tests. */
+  private static JvmNode member;
 
-      assertThat(stuck.awaitEnd(TIMEOUT)).as(stuck::log).isEqualTo(exitCode);
-      long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
-      System.out.println("RESULT exit with a stuck " + service + " handler: " + seconds + " s");
-      assertThat(stuck.log())
-          .contains("Abandoning a handler that has not returned: service " + service)
-          .contains("acquireUninterruptibly")
-          .doesNotContain("Coordinated shutdown phase", "Timed out stopping");
-      await().atMost(TIMEOUT).until(() -> repliesItself(other, service));
-      long takeover = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos) - seconds;
-      System.out.println("RESULT takeover after that exit: " + takeover + " s");
-    }
+  @BeforeAll
+  static void start(JvmMesh mesh) {
+    member = mesh.start(List.of(mesh.node("first").jvm(SHORT_PATIENCE))).get(0);
   }
 
   @Test
-  void nodeAbandonsAKeyedHandlerAndAnotherNodeTakesOverAfterItsExit() throws Exception {
-    nodeAbandonsTheHandlerAndAnotherNodeTakesOverAfterItsExit("keyed", 255);
+  @Order(0)
+  void nodeAbandonsAKeyedHandlerAndAnotherNodeTakesOverAfterItsExit(JvmMesh mesh) throws Exception {
+    drainStuckNode(mesh, "keyed", 255, mesh.node("second").jvm(SHORT_PATIENCE));
+  }
+
+  @Tag("full")
+  @Test
+  @Order(1)
+  void nodeAbandonsAStatelessHandlerAndLeavesNormally(JvmMesh mesh) throws Exception {
+    drainStuckNode(mesh, "stateless", 143, mesh.node("third"));
+  }
+
+  @Tag("full")
+  @Test
+  @Order(2)
+  void nodeAbandonsASingletonAndAnotherNodeTakesOverAfterItsExit(JvmMesh mesh) throws Exception {
+    drainStuckNode(mesh, "single", 255, mesh.node("fourth"));
+  }
+
+  private static void drainStuckNode(
+      JvmMesh mesh, String service, int exitCode, JvmNodeBuilder successor) throws Exception {
+    JvmNode stuck = member;
+    await().atMost(TIMEOUT).until(() -> repliesItself(stuck, service));
+    assertThat(visit(stuck, service, stuck.name())).isEqualTo("\"" + stuck.name() + "\"");
+    JvmNode other = mesh.start(List.of(successor)).get(0);
+    member = other;
+
+    long startNanos = System.nanoTime();
+    stuck.sigterm();
+    if (!service.equals("stateless")) {
+      // No second actor may reply while the first one is running.
+      await().atMost(TIMEOUT).until(() -> repliesItself(other, service) || !stuck.alive());
+      assertThat(stuck.alive()).as(mesh::logs).isFalse();
+    }
+
+    assertThat(stuck.awaitEnd(TIMEOUT)).as(stuck::log).isEqualTo(exitCode);
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
+    System.out.println("RESULT exit with a stuck " + service + " handler: " + seconds + " s");
+    assertThat(stuck.log())
+        .contains("Abandoning a handler that has not returned: service " + service)
+        .contains("acquireUninterruptibly")
+        .doesNotContain("Coordinated shutdown phase", "Timed out stopping");
+    await().atMost(TIMEOUT).until(() -> repliesItself(other, service));
+    long takeover = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos) - seconds;
+    System.out.println("RESULT takeover after that exit: " + takeover + " s");
   }
 
   private static boolean repliesItself(JvmNode node, String service)
