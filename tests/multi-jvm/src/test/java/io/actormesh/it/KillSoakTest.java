@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Repeatedly kills a node and measures how quickly callers stop routing to it, with the default
- * settings.
+ * settings. {@link ProcessFaultsTest} has the short form.
  */
-@Tag("full")
+@Tag("soak")
 @JvmMeshTest(value = ProbeNode.class, seeds = 1)
 @StartsJvms
 class KillSoakTest {
@@ -43,18 +43,8 @@ class KillSoakTest {
   private final List<Double> removed = new ArrayList<>();
 
   @Test
-  void everyCallerAvoidsKilledNodeBeforeItIsUnreachable(JvmMesh mesh) throws Exception {
-    kill(mesh, 1);
-  }
-
-  @Tag("soak")
-  @Test
   @Timeout(value = 40, unit = TimeUnit.MINUTES)
   void everyCallerAvoidsEachOfManyKilledNodes(JvmMesh mesh) throws Exception {
-    kill(mesh, KILLS);
-  }
-
-  private void kill(JvmMesh mesh, int kills) throws Exception {
     mesh.start("node-0", "node-1");
     Config defaults =
         ConfigFactory.parseString("pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off")
@@ -66,7 +56,7 @@ class KillSoakTest {
       callers.add(Driver.start(mesh, ProbeNode.builder("caller-" + i), "none", defaults));
     }
     MeshNode idle = Driver.start(mesh, ProbeNode.builder("idle"), "none", defaults);
-    for (int kill = 0; kill < kills; kill++) {
+    for (int kill = 0; kill < KILLS; kill++) {
       JvmNode victim = mesh.start("node-" + (2 + kill)).get(0);
       String name = victim.name();
       awaitEndpoint(callers, System.nanoTime(), name, KillSoakTest::isSelectable);

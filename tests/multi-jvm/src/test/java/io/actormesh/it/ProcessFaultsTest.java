@@ -12,6 +12,11 @@ import io.actormesh.it.KeepAliveLoad.Protocol;
 import io.actormesh.it.KeepAliveLoad.Request;
 import io.actormesh.it.Probe.Served;
 import io.actormesh.runtime.client.ServiceClient;
+import io.actormesh.runtime.failure.Draining;
+import io.actormesh.runtime.failure.EndpointLost;
+import io.actormesh.runtime.failure.FailureCode;
+import io.actormesh.runtime.failure.MeshFailure;
+import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.node.MeshNode;
 import io.actormesh.runtime.node.ServiceEndpoint;
 import io.actormesh.test.StartsJvms;
@@ -21,12 +26,14 @@ import io.actormesh.testkit.jvm.JvmNode;
 import io.actormesh.testkit.jvm.JvmNodeBuilder;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.pekko.Done;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -51,10 +58,14 @@ class ProcessFaultsTest {
   /** A policy change waits about 5 s for a paused node, which must not be removed meanwhile. */
   private static final String STABLE_AFTER = "actormesh.cluster.split-brain.stable-after=8s";
 
+  /** The nodes in the test's JVM. */
+  private static final List<MeshNode> callers = new ArrayList<>();
+
   private static JvmNode first;
   private static JvmNode second;
   private static JvmNode third;
   private static MeshNode driver;
+  private static NumberStreams streams;
 
   @BeforeAll
   static void start(JvmMesh mesh) {
@@ -63,8 +74,17 @@ class ProcessFaultsTest {
     first = nodes.get(0);
     second = nodes.get(1);
     third = nodes.get(2);
-    Config config = ConfigFactory.parseString(STABLE_AFTER).withFallback(ConfigFactory.load("it"));
-    driver = Driver.start(mesh, ProbeNode.builder(Driver.NAME), "none", config);
+    driver = startCaller(mesh);
+    streams = new NumberStreams(driver);
+  }
+
+  private static MeshNode startCaller(JvmMesh mesh) {
+    Config config =
+        ConfigFactory.parseString(STABLE_AFTER + "\n" + NumberStreams.ROUND_ROBIN)
+            .withFallback(ConfigFactory.load("it"));
+    MeshNode caller = Driver.start(mesh, ProbeNode.builder(Driver.NAME), "none", config);
+    callers.add(caller);
+    return caller;
   }
 
   private static JvmNodeBuilder node(JvmMesh mesh, String name) {
@@ -73,7 +93,11 @@ class ProcessFaultsTest {
 
   @AfterAll
   static void stop() throws Exception {
-    Driver.kill(driver);
+    for (MeshNode caller : callers) {
+      Driver.kill(caller);
+    }
+    callers.clear();
+    streams.close();
   }
 
   private static CompletionStage<String> nonIdempotentCall() {
@@ -185,7 +209,11 @@ class ProcessFaultsTest {
   }
 
   private static ServiceEndpoint endpointOn(JvmNode node) {
-    return driver.services().lookup("probe").stream()
+    return endpointOn(node, driver);
+  }
+
+  private static ServiceEndpoint endpointOn(JvmNode node, MeshNode caller) {
+    return caller.services().lookup("probe").stream()
         .filter(endpoint -> endpoint.endpoint().startsWith(node.name() + "/"))
         .findFirst()
         .orElseThrow();
@@ -228,7 +256,10 @@ class ProcessFaultsTest {
 
   @Test
   @Order(4)
-  void callsToKilledNodeFailImmediatelyAndOthersSucceed() throws Exception {
+  void callsAndStreamsOfKilledNodeFailImmediatelyAndOthersSucceed(JvmMesh mesh) throws Exception {
+    MeshNode idle = startCaller(mesh);
+    await().atMost(TIMEOUT).ignoreExceptions().until(() -> endpointOn(first, idle).selectable());
+    CompletionStage<Done> stream = streams.idleStreamFrom("first");
     ClosedLoopLoad nonIdempotent = ClosedLoopLoad.start(16, ProcessFaultsTest::nonIdempotentCall);
     ClosedLoopLoad idempotent = ClosedLoopLoad.start(16, ProcessFaultsTest::idempotentCall);
     awaitServers(nonIdempotent, servers -> servers.size() == 2);
@@ -241,6 +272,13 @@ class ProcessFaultsTest {
     long avoided = System.nanoTime();
     // The closed connection has ended the calls, without a timeout or the failure detector.
     assertThat(endpointOn(first).exclusion()).doesNotContain("silent", "unreachable");
+    ServiceEndpoint excluded =
+        await().until(() -> endpointOn(first, idle), seen -> !seen.selectable());
+    assertThat(excluded.exclusion()).as("on an idle caller").isNotEqualTo("unreachable");
+    MeshFailure failure = NumberStreams.failure(stream, Duration.ofSeconds(5));
+    assertThat(failure).isInstanceOf(EndpointLost.class);
+    assertThat(failure.code()).isEqualTo(FailureCode.ENDPOINT_LOST);
+    assertThat(failure.started()).isEqualTo(Started.YES);
     awaitServers(nonIdempotent, servers -> servers.equals(List.of("second")));
     List<Sample> samples = nonIdempotent.stop();
     List<Sample> idempotentSamples = idempotent.stop();
@@ -275,6 +313,24 @@ class ProcessFaultsTest {
               assertThat(next.status()).as(next.body()).isIn(200, 202);
             });
     printStats("next policy applied %.0f ms after the kill", (System.nanoTime() - killed) / 1e6);
+    await()
+        .atMost(TIMEOUT)
+        .until(
+            () -> callers.stream().allMatch(each -> each.services().lookup("probe").size() == 1));
+  }
+
+  @Tag("full")
+  @Test
+  @Order(5)
+  void pausedConsumerLosesNothingAndDrainFailsStreamWithDraining(JvmMesh mesh) throws Exception {
+    var unused = Driver.start(mesh, node(mesh, "fourth"));
+    CompletionStage<Done> drained = streams.idleStreamFrom("second");
+
+    streams.assertPauseLosesNothing("fourth", second::sigterm);
+
+    assertThat(NumberStreams.failure(drained, TIMEOUT)).isInstanceOf(Draining.class);
+    assertThat(streams.nextProducer()).isEqualTo("fourth");
+    assertThat(second.awaitEnd(TIMEOUT)).isIn(0, 143);
   }
 
   /** Returns the longest interval without a successful call, in milliseconds. */

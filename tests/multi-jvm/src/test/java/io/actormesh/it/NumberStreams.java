@@ -1,25 +1,16 @@
 package io.actormesh.it;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.it.Numbers.Counted;
 import io.actormesh.it.Numbers.Weight;
-import io.actormesh.runtime.failure.Draining;
-import io.actormesh.runtime.failure.EndpointLost;
-import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.runtime.failure.MeshFailure;
-import io.actormesh.runtime.failure.Started;
 import io.actormesh.runtime.node.MeshNode;
-import io.actormesh.test.StartsJvms;
-import io.actormesh.testkit.jvm.JvmMesh;
-import io.actormesh.testkit.jvm.JvmMeshTest;
-import io.actormesh.testkit.jvm.JvmNode;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -27,23 +18,12 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
-/**
- * Tests streams between two JVMs when the consumer pauses and when the producer's node drains or
- * crashes.
- */
-@JvmMeshTest(ProbeNode.class)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
-@StartsJvms
-class StreamFaultsTest {
+/** Consumes streams of the {@link Numbers} service from chosen nodes. */
+final class NumberStreams implements AutoCloseable {
+
+  /** The caller's setting, without which it would avoid a node whose first reply is slow. */
+  static final String ROUND_ROBIN = "actormesh.services.numbers.balance.algorithm = round-robin";
 
   private static final long LAST = 100_000;
   private static final int PAUSE_AT = 10_000;
@@ -55,80 +35,52 @@ class StreamFaultsTest {
    */
   private static final long MAX_IN_FLIGHT = 2_000;
 
-  private static List<JvmNode> nodes;
-  private static MeshNode driver;
-  private static ActorTestKit kit;
+  private final MeshNode driver;
+  private final ActorTestKit kit = ActorTestKit.create();
 
-  @BeforeAll
-  static void start(JvmMesh mesh) {
-    nodes = Driver.start(mesh, mesh.node("first"), mesh.node("second"));
-    // The tests need streams from both nodes, but the default avoids one whose first reply is slow.
-    driver =
-        Driver.start(
-            mesh,
-            ProbeNode.builder(Driver.NAME),
-            "none",
-            ConfigFactory.parseString("actormesh.services.numbers.balance.algorithm = round-robin")
-                .withFallback(ConfigFactory.load("it")));
-    kit = ActorTestKit.create();
+  NumberStreams(MeshNode driver) {
+    this.driver = driver;
   }
 
-  @AfterAll
-  static void stop() throws Exception {
-    kit.shutdownTestKit();
-    Driver.kill(driver);
-  }
-
-  @Tag("full")
-  @Test
-  @Order(1)
-  void pausedConsumerLosesNothingAndDrainFailsStreamWithDraining() throws Exception {
-    CompletionStage<Done> endOfSecond = idleStreamFrom("second");
-    Weight before = memoryUsage("first");
+  /**
+   * Pauses a stream from the given node for 10 s, and asserts that neither side buffers it and that
+   * no element is lost.
+   *
+   * @param onPause runs at the start of the pause
+   */
+  void assertPauseLosesNothing(String node, Runnable onPause) throws Exception {
+    Weight before = memoryUsage(node);
     long heapBefore = Numbers.heapBytes();
     CompletableFuture<Done> paused = new CompletableFuture<>();
     CompletableFuture<Done> resume = new CompletableFuture<>();
-    CompletionStage<Long> last = readFrom("first", paused, resume);
+    CompletionStage<Long> last = readFrom(node, paused, resume);
     paused.get(20, SECONDS);
 
-    nodes.get(1).sigterm();
+    onPause.run();
     await()
         .during(Duration.ofSeconds(10))
         .atMost(Duration.ofSeconds(60))
         .pollInterval(Duration.ofSeconds(1))
-        .until(() -> memoryUsage("first").made() - before.made() <= PAUSE_AT + MAX_IN_FLIGHT);
+        .until(() -> memoryUsage(node).made() - before.made() <= PAUSE_AT + MAX_IN_FLIGHT);
 
-    assertThat(memoryUsage("first").heapBytes() - before.heapBytes()).isLessThan(16 * MIB);
+    assertThat(memoryUsage(node).heapBytes() - before.heapBytes()).isLessThan(16 * MIB);
     assertThat(Numbers.heapBytes() - heapBefore).isLessThan(16 * MIB);
     resume.complete(Done.done());
     assertThat(last).succeedsWithin(60, SECONDS).isEqualTo(LAST);
-    assertThat(memoryUsage("first").made() - before.made()).isEqualTo(LAST);
-    assertThat(failure(endOfSecond, Duration.ofSeconds(40))).isInstanceOf(Draining.class);
-    assertThat(numbers(1, 1, false).runWith(Sink.head(), kit.system()))
-        .succeedsWithin(20, SECONDS)
-        .extracting(Counted::by)
-        .isEqualTo("first");
-    nodes.get(1).awaitEnd(Duration.ofSeconds(40));
+    assertThat(memoryUsage(node).made() - before.made()).isEqualTo(LAST);
   }
 
-  @Test
-  @Order(2)
-  void streamFromKilledNodeFailsImmediatelyWithEndpointLost() throws Exception {
-    CompletionStage<Done> end = idleStreamFrom("first");
-
-    nodes.get(0).kill9();
-
-    MeshFailure failure = failure(end, Duration.ofSeconds(5));
-    assertThat(failure).isInstanceOf(EndpointLost.class);
-    assertThat(failure.code()).isEqualTo(FailureCode.ENDPOINT_LOST);
-    assertThat(failure.started()).isEqualTo(Started.YES);
+  /** Opens a stream, and returns the name of the node that serves it. */
+  String nextProducer() throws Exception {
+    CompletionStage<Counted> first = numbers(1, 1, false).runWith(Sink.head(), kit.system());
+    return first.toCompletableFuture().get(20, SECONDS).by();
   }
 
   /**
    * Consumes a stream from the given node and checks its order. Pauses at {@link #PAUSE_AT} until
    * {@code resume} completes.
    */
-  private static CompletionStage<Long> readFrom(
+  private CompletionStage<Long> readFrom(
       String node, CompletableFuture<Done> paused, CompletableFuture<Done> resume)
       throws Exception {
     for (int i = 0; i < 200; i++) {
@@ -137,7 +89,7 @@ class StreamFaultsTest {
           numbers(LAST, PADDING, false)
               .takeWhile(number -> !servedBy.complete(number.by()) || number.by().equals(node))
               .mapAsync(1, number -> pauseAtThreshold(number, paused, resume))
-              .runFold(0L, StreamFaultsTest::assertNext, kit.system());
+              .runFold(0L, NumberStreams::assertNext, kit.system());
       if (servedBy.get(20, SECONDS).equals(node)) {
         return last;
       }
@@ -159,7 +111,7 @@ class StreamFaultsTest {
     return number.value();
   }
 
-  private static Source<Counted, NotUsed> numbers(long last, int padding, boolean keepOpen)
+  private Source<Counted, NotUsed> numbers(long last, int padding, boolean keepOpen)
       throws Exception {
     return driver
         .asService()
@@ -172,7 +124,7 @@ class StreamFaultsTest {
    * Opens a stream from the given node that stays idle after its first element, and returns its
    * completion.
    */
-  private static CompletionStage<Done> idleStreamFrom(String node) throws Exception {
+  CompletionStage<Done> idleStreamFrom(String node) throws Exception {
     for (int i = 0; i < 200; i++) {
       CompletableFuture<Counted> first = new CompletableFuture<>();
       CompletionStage<Done> end =
@@ -186,7 +138,7 @@ class StreamFaultsTest {
     throw new AssertionError("None of 200 streams was served by " + node);
   }
 
-  private static Weight memoryUsage(String node) throws Exception {
+  private Weight memoryUsage(String node) throws Exception {
     for (int i = 0; i < 200; i++) {
       Weight weight =
           driver
@@ -201,10 +153,16 @@ class StreamFaultsTest {
     throw new AssertionError("None of 200 calls was served by " + node);
   }
 
-  private static MeshFailure failure(CompletionStage<?> end, Duration limit) {
+  /** Waits until a stream has failed, and returns the cause. */
+  static MeshFailure failure(CompletionStage<?> end, Duration limit) {
     Throwable thrown =
         catchThrowable(() -> end.toCompletableFuture().get(limit.toSeconds(), SECONDS));
     assertThat(thrown).hasCauseInstanceOf(MeshFailure.class);
-    return (MeshFailure) java.util.Objects.requireNonNull(thrown.getCause());
+    return (MeshFailure) requireNonNull(thrown.getCause());
+  }
+
+  @Override
+  public void close() {
+    kit.shutdownTestKit();
   }
 }
