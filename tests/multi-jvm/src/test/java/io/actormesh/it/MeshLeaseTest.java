@@ -18,13 +18,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the formation and recovery of a mesh through its Lease in a real API server. */
+/**
+ * Tests the formation and recovery of a mesh through its Lease. The tests share a real API server.
+ */
 @JvmMeshTest(ProbeNode.class)
 @Tag("extended")
 @StartsJvms
@@ -32,14 +35,14 @@ class MeshLeaseTest {
 
   private static final String SHOP = ShopPods.NAMESPACE;
 
-  @TempDir private Path folder;
+  @TempDir private static Path folder;
 
-  private ApiServer server;
-  private KubernetesClient client;
-  private ShopPods pods;
+  private static ApiServer server;
+  private static KubernetesClient client;
+  private static ShopPods pods;
 
-  @BeforeEach
-  void start() throws Exception {
+  @BeforeAll
+  static void start() throws Exception {
     server = ApiServer.start(Files.createDirectory(folder.resolve("server")));
     client = server.client();
     Manifests.copy(folder.resolve("deploy"));
@@ -48,15 +51,24 @@ class MeshLeaseTest {
     pods = new ShopPods(server, client, folder);
   }
 
-  @AfterEach
-  void stop() {
+  @AfterAll
+  static void stop() {
     if (server != null) {
       client.close();
       server.close();
     }
   }
 
-  private void applyManifests() {
+  /** Undoes the changes of the previous test, whose nodes have been killed. */
+  @BeforeEach
+  void resetNamespace() {
+    client.pods().inNamespace(SHOP).withGracePeriod(0).delete();
+    client.leases().inNamespace(SHOP).delete();
+    assertThat(client.pods().inNamespace(SHOP).list().getItems()).isEmpty();
+    applyManifests();
+  }
+
+  private static void applyManifests() {
     server.kubectl("apply", "-n", SHOP, "-k", folder.resolve("deploy").toString());
   }
 
@@ -71,14 +83,14 @@ class MeshLeaseTest {
         .atMost(JvmMesh.START_LIMIT)
         .untilAsserted(
             () -> {
+              List<Lease> leases = client.leases().inNamespace(SHOP).list().getItems();
+              assertThat(leases).hasSize(1);
               String text =
-                  server.kubectl(
-                      "get",
-                      "leases",
-                      "-n",
-                      SHOP,
-                      "-o",
-                      "jsonpath={.items[0].metadata.annotations.actormesh\\.io/members}");
+                  leases
+                      .get(0)
+                      .getMetadata()
+                      .getAnnotations()
+                      .getOrDefault("actormesh.io/members", "");
               assertThat(new ObjectMapper().readTree(text).findValuesAsText("pod"))
                   .containsExactlyInAnyOrder(names);
             });
@@ -131,8 +143,11 @@ class MeshLeaseTest {
     awaitRecorded("canary", "replacement");
 
     server.pause();
-    assertThat(canary.ready()).isTrue();
-    server.resume();
+    try {
+      assertThat(canary.ready()).isTrue();
+    } finally {
+      server.resume();
+    }
     canary.sigterm();
     replacement.sigterm();
     awaitRecorded();
