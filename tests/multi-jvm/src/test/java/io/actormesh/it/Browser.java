@@ -4,78 +4,41 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Browser.NewContextOptions;
 import com.microsoft.playwright.BrowserContext;
-import com.microsoft.playwright.BrowserType.LaunchOptions;
 import com.microsoft.playwright.ConsoleMessage;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Page.ScreenshotOptions;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
-import io.actormesh.test.InstalledServers;
 import io.actormesh.test.Needs;
-import io.actormesh.test.Prerequisites;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A headless Chromium with a fresh profile. Records the errors and warnings of its pages and the
- * hosts that they send requests to. Not thread-safe.
+ * A session in the {@link SharedChromium}, in which each page has a fresh profile. Records the
+ * errors and warnings of its pages and the hosts that they send requests to. Not thread-safe.
  */
 @Needs("chromium")
 final class Browser implements AutoCloseable {
 
-  private static final List<String> EXECUTABLES =
-      List.of("chromium", "chromium-browser", "google-chrome");
   private static final Path SCREENSHOTS = Path.of("target", "pictures");
   private static final double TIMEOUT_MILLIS = 30_000;
   private static final int PHONE_WIDTH_THRESHOLD = 600;
 
-  private static final List<String> ARGUMENTS =
-      List.of(
-          "--disable-gpu",
-          "--disable-quic",
-          "--no-first-run",
-          "--disable-background-networking",
-          "--disable-component-update",
-          "--disable-sync",
-          // Requests to other hosts fail immediately but are still recorded.
-          "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
-
-  private final Playwright playwright;
-  private final com.microsoft.playwright.Browser chromium;
+  private final com.microsoft.playwright.Browser chromium = SharedChromium.get();
+  private final List<BrowserContext> contexts = new ArrayList<>();
   private final List<String> errors = new ArrayList<>();
   private final Set<String> hosts = new TreeSet<>();
 
-  private Browser(Playwright playwright, Path executable) {
-    this.playwright = playwright;
-    this.chromium =
-        playwright
-            .chromium()
-            .launch(
-                new LaunchOptions()
-                    .setExecutablePath(executable)
-                    .setHeadless(true)
-                    .setArgs(ARGUMENTS));
-  }
+  private Browser() {}
 
-  /** Starts the browser. Skips the test if Chromium is not installed. */
+  /** Opens a session without any pages. Skips the test if Chromium is not installed. */
   static Browser open() {
-    Optional<Path> executable =
-        EXECUTABLES.stream()
-            .flatMap(name -> InstalledServers.findExecutable(name, "chromium").stream())
-            .findFirst();
-    Prerequisites.require(executable.isPresent(), "Chromium");
-    Playwright playwright =
-        Playwright.create(
-            new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
     PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
-    return new Browser(playwright, executable.orElseThrow());
+    return new Browser();
   }
 
   /**
@@ -96,6 +59,7 @@ final class Browser implements AutoCloseable {
                 // The CA of a mesh secret is not in the profile's trust store.
                 .setIgnoreHTTPSErrors(true)
                 .setLocale("en-GB"));
+    contexts.add(context);
     context.setDefaultTimeout(TIMEOUT_MILLIS);
     context.onRequest(request -> hosts.add(URI.create(request.url()).getHost()));
     context.onConsoleMessage(this::onConsoleMessage);
@@ -144,15 +108,19 @@ final class Browser implements AutoCloseable {
     assertThat(page.getByText("is active on")).isVisible();
   }
 
-  /** Saves a screenshot of the whole page under {@code target} for manual review. */
+  /**
+   * Saves a screenshot of the whole page in {@code target/pictures} for manual review, if the
+   * system property {@code screenshots} is {@code true}.
+   */
   static void screenshot(Page page, String name) {
-    page.screenshot(
-        new ScreenshotOptions().setPath(SCREENSHOTS.resolve(name + ".png")).setFullPage(true));
+    if (Boolean.getBoolean("screenshots")) {
+      page.screenshot(
+          new ScreenshotOptions().setPath(SCREENSHOTS.resolve(name + ".png")).setFullPage(true));
+    }
   }
 
   @Override
   public void close() {
-    chromium.close();
-    playwright.close();
+    contexts.forEach(BrowserContext::close);
   }
 }

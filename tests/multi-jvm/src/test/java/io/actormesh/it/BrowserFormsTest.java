@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Submits HTML forms in Chromium to a node whose service runs on another node. */
 @Tag("full")
+@SharesBrowser
 class BrowserFormsTest {
   public sealed interface Command {}
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests {@code EventSource} and {@code WebSocket} in Chromium. */
 @Tag("full")
+@SharesBrowser
 class BrowserStreamsTest {
 
   private static final String KEY = "key-of-the-browser";

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the dashboard's consumer pages in a real browser, with prepared API responses. */
 @Tag("full")
+@SharesBrowser
 class DashboardConsumersTest {
 
   private static final String LIST =

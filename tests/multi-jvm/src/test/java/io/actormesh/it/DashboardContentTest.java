@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * Checks that the numbers and text on the dashboard's pages match the responses of the admin API.
  */
 @Tag("full")
+@SharesBrowser
 class DashboardContentTest {
 
   /**

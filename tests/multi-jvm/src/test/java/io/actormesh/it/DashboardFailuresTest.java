@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the dashboard's failures page in a real browser, against two nodes whose calls fail. */
 @Tag("full")
+@SharesBrowser
 class DashboardFailuresTest {
   record Get(ActorRef<String> replyTo) {}
 

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import io.actormesh.runtime.tls.MeshSecret;
-import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the dashboard of a node in the prod profile, whose secret provides HTTPS and a token. */
 @JvmMeshTest(value = ProbeNode.class, seeds = 1)
 @Tag("full")
-@StartsJvms
+@SharesBrowser
 class DashboardHttpsTest {
 
   @TempDir Path folder;

@@ -17,13 +17,18 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how the dashboard loads data and asks for a token, and the layout of its overview. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("full")
+@SharesBrowser
 class DashboardLoadingTest {
 
   private static final String TOKEN = "a-token-for-the-test";
@@ -52,7 +57,9 @@ class DashboardLoadingTest {
     }
   }
 
+  /** Runs last, so that the rates of the last 10 s drop to zero during the other tests. */
   @Test
+  @Order(Integer.MAX_VALUE)
   void pageThatIsOpenedLaterShowsTheCallsOfAllNodesInTheLastMinutes() {
     await()
         .atMost(Duration.ofSeconds(30))

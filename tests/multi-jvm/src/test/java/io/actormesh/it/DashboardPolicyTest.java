@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the dashboard's policy editor in a real browser. Each test changes its own service. */
 @Tag("full")
+@SharesBrowser
 class DashboardPolicyTest {
 
   sealed interface Command {}

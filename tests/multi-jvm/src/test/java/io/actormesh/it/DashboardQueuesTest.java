@@ -44,6 +44,7 @@ import org.junit.jupiter.api.Test;
  * serves the pages and hosts nothing, so it never holds a lane.
  */
 @Tag("full")
+@SharesBrowser
 class DashboardQueuesTest {
   record Job() {}
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the statuses, next attempts and actions that the dashboard shows for failing work. */
 @Tag("full")
+@SharesBrowser
 class DashboardStatesTest {
 
   public record Job(String item) {}

@@ -10,7 +10,6 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
-import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmNode;
 import java.net.http.HttpClient;
@@ -33,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the dashboard of a real mesh in a real browser. */
 @Tag("full")
-@StartsJvms
+@SharesBrowser
 class DashboardTest {
 
   private static final String TOKEN = "a-token-for-the-test";
@@ -86,6 +85,7 @@ class DashboardTest {
   static void start() {
     browser = Browser.open();
     mesh = ShopMesh.start(NAME, TOKEN);
+    assertThat(mesh.callWithoutReply(Shop.PAYMENTS)).failsWithin(Duration.ofSeconds(20));
   }
 
   @AfterAll
@@ -184,7 +184,6 @@ class DashboardTest {
 
   @Test
   void failureShowsCandidateEndpoints() {
-    assertThat(mesh.callWithoutReply(Shop.PAYMENTS)).failsWithin(Duration.ofSeconds(20));
     try (Page page = dashboard("#/failures", 1280, ColorScheme.LIGHT)) {
       Locator failure = page.locator(".failures > li").filter(withText("payments")).first();
       assertThat(failure).containsText("MESH-DEADLINE");
@@ -305,7 +304,6 @@ class DashboardTest {
   @CsvSource({"1280, LIGHT", "1280, DARK", "390, LIGHT", "390, DARK"})
   void everyPageFitsViewportAndIsAccessible(int width, ColorScheme colors) throws Exception {
     mesh.buy(40);
-    assertThat(mesh.callWithoutReply(Shop.PAYMENTS)).failsWithin(Duration.ofSeconds(20));
     try (Page page = dashboard("", width, colors)) {
       PAGES.forEach(
           (path, title) -> {

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the dashboard's workflow pages in a real browser, against a node that runs workflows. */
 @Tag("full")
+@SharesBrowser
 class DashboardWorkflowsTest {
 
   /**

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the login of the {@code /docs} page in a real browser, with a simulated issuer. */
 @Tag("full")
+@SharesBrowser
 class DocsLoginTest {
 
   private static final String SECRET = "0123456789abcdef0123456789abcdef";

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the {@code /docs} page of a real node in a real browser. */
 @Tag("full")
+@SharesBrowser
 class DocsPageTest {
 
   private static final String HOSTILE = "</script><img src=x onerror='window.hacked=1'>";
