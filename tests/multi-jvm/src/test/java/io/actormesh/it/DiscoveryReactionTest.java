@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @JvmMeshTest(ProbeNode.class)
 @Tag("full")
-@StartsJvms
 class DiscoveryReactionTest {
 
   private static final String CONFIG =

@@ -2,7 +2,6 @@ package io.actormesh.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -10,15 +9,16 @@ import io.actormesh.testkit.jvm.JvmNodeBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the exit codes that a process supervisor sees when a node terminates. */
+/**
+ * Tests the exit codes that a process supervisor sees when a node terminates. Only one JVM starts
+ * at a time, so that the class can run beside a mesh of JVMs.
+ */
 @JvmMeshTest(value = ProbeNode.class, seeds = 1)
 @Tag("full")
-@StartsJvms
 class ExitCodeTest {
 
   private static final int START_FAILED = 1;
@@ -31,15 +31,16 @@ class ExitCodeTest {
     ProdProfile production = ProdProfile.create(mesh, folder, "one", "other");
     String seed = "one.test" + mesh.seeds().substring(mesh.seeds().indexOf(':'));
     JvmNode one = productionNode(production, "one", seed).launch();
+    one.awaitReady(TIMEOUT);
+
     JvmNode lostInDev =
         launchWithShortJoinTimeout(mesh.node("lost-dev").env("MESH_SEEDS", "127.0.0.1:1"));
+    assertThat(lostInDev.awaitEnd(TIMEOUT)).isEqualTo(START_FAILED);
     JvmNode lostInProd =
         launchWithShortJoinTimeout(productionNode(production, "other", "one.test:1"));
-    assertThat(List.of(lostInDev.awaitEnd(TIMEOUT), lostInProd.awaitEnd(TIMEOUT)))
-        .containsOnly(START_FAILED);
+    assertThat(lostInProd.awaitEnd(TIMEOUT)).isEqualTo(START_FAILED);
     assertThat(lostInProd.log()).contains("no response from [one.test:1]", "join-timeout");
 
-    one.awaitReady(TIMEOUT);
     JvmNode otherCluster =
         productionNode(production, "other", seed).jvm("-Dactormesh.cluster.name=other").launch();
     assertThat(otherCluster.awaitEnd(TIMEOUT)).isEqualTo(START_FAILED);

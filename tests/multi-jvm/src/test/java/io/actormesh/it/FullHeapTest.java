@@ -3,7 +3,6 @@ package io.actormesh.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
 /** Tests that a node reports a heap that stays nearly full. */
 @JvmMeshTest(value = LeakingNode.class, seeds = 1)
 @Tag("full")
-@StartsJvms
 class FullHeapTest {
 
   @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import io.actormesh.test.StartsJvms;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmMeshTest;
 import io.actormesh.testkit.jvm.JvmNode;
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @JvmMeshTest(ProbeNode.class)
 @Tag("full")
-@StartsJvms
 class KubernetesExternalTest {
 
   private static final String CONFIG =
