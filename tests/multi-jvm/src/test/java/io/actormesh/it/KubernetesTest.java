@@ -34,8 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 @StartsJvms
 class KubernetesTest {
 
-  private static final int NODES = 5;
-
   @TempDir Path folder;
   private KubernetesApi api;
   private PodTemplateSpec template;
@@ -53,13 +51,15 @@ class KubernetesTest {
 
   @Test
   void concurrentlyStartedPodsFormOneMeshAndInheritPodLabels(JvmMesh mesh) throws IOException {
-    formMesh(mesh);
+    formMesh(mesh, 3);
   }
 
   @Tag("soak")
   @RepeatedTest(20)
   void concurrentlyStartedPodsAlwaysFormOneMesh(JvmMesh mesh) throws IOException {
-    formMesh(mesh);
+    long startNanos = System.nanoTime();
+    formMesh(mesh, 5);
+    FormationTimes.print("Kubernetes, in separate JVMs", startNanos);
   }
 
   @Test
@@ -68,39 +68,37 @@ class KubernetesTest {
     Path labels = Files.writeString(folder.resolve("labels"), downwardApiLabels());
 
     JvmNode node =
-        podNode(mesh, "pod", labels).jvm("-Dactormesh.discovery.join-timeout=3s").launch();
+        podNode(mesh, "pod", labels, 3).jvm("-Dactormesh.discovery.join-timeout=3s").launch();
 
     assertThat(node.awaitEnd(Duration.ofSeconds(60))).isEqualTo(1);
     assertThat(node.log()).contains("kubernetes", "greeter", "401");
     assertThat(api.rejected()).isNotEmpty();
   }
 
-  private void formMesh(JvmMesh mesh) throws IOException {
+  private void formMesh(JvmMesh mesh, int size) throws IOException {
     Path labels = Files.writeString(folder.resolve("labels"), downwardApiLabels());
     List<JvmNodeBuilder> pods =
-        IntStream.range(0, NODES).mapToObj(i -> podNode(mesh, "pod-" + i, labels)).toList();
+        IntStream.range(0, size).mapToObj(i -> podNode(mesh, "pod-" + i, labels, size)).toList();
 
-    long startNanos = System.nanoTime();
     List<JvmNode> nodes = mesh.start(pods);
 
     assertThat(api.rejected()).isEmpty();
     for (JvmNode node : nodes) {
-      await().atMost(Duration.ofSeconds(20)).until(() -> members(node).size() == NODES);
+      await().atMost(Duration.ofSeconds(20)).until(() -> members(node).size() == size);
     }
-    FormationTimes.print("Kubernetes, in separate JVMs", startNanos);
     JsonNode first = members(nodes.get(0)).get(0);
     assertThat(first.path("version").asText()).isEqualTo("1.0.0");
     assertThat(first.path("labels").path("app").asText()).isEqualTo("greeter");
   }
 
-  private JvmNodeBuilder podNode(JvmMesh mesh, String name, Path labels) {
+  private JvmNodeBuilder podNode(JvmMesh mesh, String name, Path labels, int size) {
     JvmNodeBuilder node = mesh.node(name).env("MESH_SEEDS", "").env("MESH_SERVICES", "probe");
     api.environment().forEach(node::env);
     api.jvmOptions().forEach(node::jvm);
     String discovery = "-Dactormesh.discovery.";
     node.jvm("-Dconfig.resource=it.conf", "-Dactormesh.node.labels-file=" + labels)
         .jvm(discovery + "method=kubernetes", discovery + "name=greeter")
-        .jvm(discovery + "port-name=contact", discovery + "required-nodes=" + NODES)
+        .jvm(discovery + "port-name=contact", discovery + "required-nodes=" + size)
         .jvm(discovery + "stable-margin=1s")
         // No node fails in this test, but five JVMs that start concurrently on two cores can be
         // unresponsive for several seconds.

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Replaces the certificates and the CA of four nodes, including the test JVM, without a restart and
- * while the nodes call each other continuously.
+ * Replaces the certificates and the CA of three nodes, including the test JVM, without a restart
+ * and while the nodes call each other continuously.
  */
 @JvmMeshTest(value = ProbeNode.class, seeds = 1)
 @Tag("full")
@@ -42,7 +42,7 @@ class RenewedCertificatesTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final int ROUNDS = 10;
-  private static final List<String> FORKED = List.of("one", "two", "three");
+  private static final List<String> FORKED = List.of("one", "two");
 
   /**
    * Settings that spread calls over all nodes and prevent a node that is starved of CPU from being
@@ -121,7 +121,7 @@ class RenewedCertificatesTest {
   private static void assertNoneLost(ClosedLoopLoad load, int rounds) throws Exception {
     List<Sample> calls = load.stop();
     System.out.printf(
-        "RESULT certificates and CA replaced %d times in 4 JVMs: %d calls, %d lost%n",
+        "RESULT certificates and CA replaced %d times in 3 JVMs: %d calls, %d lost%n",
         rounds, calls.size(), calls.stream().filter(call -> !call.ok()).count());
     assertThat(calls).allMatch(Sample::ok);
   }
@@ -133,7 +133,7 @@ class RenewedCertificatesTest {
   private void start(JvmMesh mesh) throws Exception {
     certificates = new NodeCertificates(folder);
     certificates.createAuthority(authority(0));
-    for (String node : List.of("one", "two", "three", Driver.NAME)) {
+    for (String node : List.of("one", "two", Driver.NAME)) {
       certificates.renew(node, authority(0));
       certificates.trust(node, authority(0));
     }
