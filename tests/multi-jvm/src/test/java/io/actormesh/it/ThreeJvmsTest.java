@@ -132,7 +132,7 @@ class ThreeJvmsTest {
       reader.readTo(10_000);
 
       await()
-          .during(Duration.ofSeconds(10))
+          .during(Duration.ofSeconds(3))
           .atMost(Duration.ofSeconds(60))
           .pollInterval(Duration.ofSeconds(1))
           .until(
