@@ -272,6 +272,7 @@ class ProcessFaultsTest {
     long avoided = System.nanoTime();
     // The closed connection has ended the calls, without a timeout or the failure detector.
     assertThat(endpointOn(first).exclusion()).doesNotContain("silent", "unreachable");
+    // The idle caller has no links, and relies on the reports of the driver and the second node.
     ServiceEndpoint excluded =
         await().until(() -> endpointOn(first, idle), seen -> !seen.selectable());
     assertThat(excluded.exclusion()).as("on an idle caller").isNotEqualTo("unreachable");
