@@ -18,17 +18,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the formation and recovery of a mesh through its Lease. The tests share a real API server.
+ * Tests the formation and recovery of a mesh through its Lease. The tests share a real API server,
+ * and a test that ends with a mesh of one node passes it to the next.
  */
 @JvmMeshTest(ProbeNode.class)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("extended")
 @StartsJvms
 class MeshLeaseTest {
@@ -37,12 +42,17 @@ class MeshLeaseTest {
 
   @TempDir private static Path folder;
 
+  private static JvmMesh mesh;
   private static ApiServer server;
   private static KubernetesClient client;
   private static ShopPods pods;
 
+  /** The only member of the mesh that the previous test has left running, if any. */
+  private static @Nullable JvmNode remainingMember;
+
   @BeforeAll
-  static void start() throws Exception {
+  static void start(JvmMesh sharedMesh) throws Exception {
+    mesh = sharedMesh;
     server = ApiServer.start(Files.createDirectory(folder.resolve("server")));
     client = server.client();
     Manifests.copy(folder.resolve("deploy"));
@@ -59,9 +69,10 @@ class MeshLeaseTest {
     }
   }
 
-  /** Undoes the changes of the previous test, whose nodes have been killed. */
-  @BeforeEach
-  void resetNamespace() {
+  /** Kills the nodes of the previous tests, and undoes their changes to the namespace. */
+  private static void reset() {
+    remainingMember = null;
+    mesh.nodes().forEach(JvmNode::kill9);
     client.pods().inNamespace(SHOP).withGracePeriod(0).delete();
     client.leases().inNamespace(SHOP).delete();
     assertThat(client.pods().inNamespace(SHOP).list().getItems()).isEmpty();
@@ -72,10 +83,22 @@ class MeshLeaseTest {
     server.kubectl("apply", "-n", SHOP, "-k", folder.resolve("deploy").toString());
   }
 
-  private JvmNode launch(JvmMesh mesh, String name, String app) throws IOException {
+  private JvmNode launch(String name, String app) throws IOException {
     JvmNodeBuilder node = mesh.node(name).jvm("-Dactormesh.discovery.name=" + app);
     pods.create(name, node.adminPort(), Map.of("app", app, "actormesh.io/mesh", "greeter"));
     return pods.launch(name, node);
+  }
+
+  /** Returns the only member of a mesh, which is new unless the previous test has left one. */
+  private JvmNode takeOnlyMember() throws IOException {
+    JvmNode member = remainingMember;
+    remainingMember = null;
+    if (member == null) {
+      reset();
+      member = launch("founder", "greeter");
+      awaitMesh(member, 1);
+    }
+    return member;
   }
 
   private void awaitRecorded(String... names) {
@@ -116,17 +139,18 @@ class MeshLeaseTest {
 
   @Tag("full")
   @Test
-  void applicationsFormOneMeshThatContinuesWhenMostContainersHaveTerminated(JvmMesh mesh)
-      throws IOException {
+  @Order(4)
+  void applicationsFormOneMeshThatContinuesWhenMostContainersHaveTerminated() throws IOException {
+    reset();
     client
         .rbac()
         .roles()
         .inNamespace(SHOP)
         .withName("greeter-finds-nodes")
         .edit(role -> new RoleBuilder(role).withRules(role.getRules().subList(0, 2)).build());
-    JvmNode a = launch(mesh, "a", "greeter");
-    JvmNode b = launch(mesh, "b", "greeter");
-    JvmNode canary = launch(mesh, "canary", "canary");
+    JvmNode a = launch("a", "greeter");
+    JvmNode b = launch("b", "greeter");
+    JvmNode canary = launch("canary", "canary");
     awaitProbe(a, "not allowed to use the Lease actormesh-greeter");
     applyManifests();
     List.of(a, b, canary).forEach(node -> awaitMesh(node, 3));
@@ -135,7 +159,7 @@ class MeshLeaseTest {
     a.kill9();
     b.kill9();
     awaitProbe(canary, "meshctl lost a b --yes");
-    JvmNode replacement = launch(mesh, "replacement", "greeter");
+    JvmNode replacement = launch("replacement", "greeter");
     awaitProbe(replacement, "meshctl lost a b --yes");
     pods.reportTermination("a");
     pods.reportTermination("b");
@@ -155,20 +179,21 @@ class MeshLeaseTest {
 
   @Tag("full")
   @Test
-  void podOutsideTheSelectorJoinsWithoutAnEntry(JvmMesh mesh) throws IOException {
-    JvmNode member = launch(mesh, "a", "greeter");
-    awaitMesh(member, 1);
+  @Order(3)
+  void podOutsideTheSelectorJoinsWithoutAnEntry() throws IOException {
+    JvmNode member = takeOnlyMember();
     JvmNodeBuilder gateway = mesh.node("gateway").jvm("-Dactormesh.discovery.forms-new=off");
     pods.create("gateway", gateway.adminPort(), Map.of("app", "gateway"));
 
     awaitMesh(pods.launch("gateway", gateway), 2);
-    awaitRecorded("a");
+    awaitRecorded(member.name());
   }
 
   @Tag("full")
   @Test
-  void podsThatSelectEachOtherFormOneMeshAlthoughTheirLeasesDiffer(JvmMesh mesh)
-      throws IOException {
+  @Order(5)
+  void podsThatSelectEachOtherFormOneMeshAlthoughTheirLeasesDiffer() throws IOException {
+    reset();
     client
         .rbac()
         .roles()
@@ -183,7 +208,7 @@ class MeshLeaseTest {
                     .build());
     JvmNodeBuilder other = mesh.node("other");
     pods.create("other", other.adminPort(), Map.of("app", "greeter", "actormesh.io/mesh", "other"));
-    JvmNode first = launch(mesh, "first", "greeter");
+    JvmNode first = launch("first", "greeter");
     JvmNode second = pods.launch("other", other);
 
     awaitMesh(first, 2);
@@ -191,18 +216,18 @@ class MeshLeaseTest {
   }
 
   @Test
-  void podThatWasKilledAndRemovedBeforeItsReplacementStartedDelaysNobody(JvmMesh mesh)
-      throws IOException {
-    JvmNode killed = launch(mesh, "killed", "greeter");
-    awaitMesh(killed, 1);
+  @Order(0)
+  void podThatWasKilledAndRemovedBeforeItsReplacementStartedDelaysNobody() throws IOException {
+    JvmNode killed = takeOnlyMember();
     // A paused process is as silent as the address of a deleted pod.
     killed.sigstop();
-    pods.delete("killed", 1);
-    pods.reportTermination("killed");
-    pods.delete("killed", 0);
+    pods.delete(killed.name(), 1);
+    pods.reportTermination(killed.name());
+    pods.delete(killed.name(), 0);
 
-    awaitMesh(launch(mesh, "next", "greeter"), 1);
+    JvmNode next = launch("next", "greeter");
 
+    awaitMesh(next, 1);
     awaitRecorded("next");
     // The server forbids a change of owners, so the Lease must outlive the first revision.
     Lease lease = client.leases().inNamespace(SHOP).withName("actormesh-greeter").get();
@@ -210,7 +235,7 @@ class MeshLeaseTest {
         client.serviceAccounts().inNamespace(SHOP).withName("greeter").get().getMetadata().getUid();
     assertThat(lease.getMetadata().getOwnerReferences())
         .map(OwnerReference::getUid)
-        .containsExactly("revision-killed", account);
+        .containsExactly("revision-" + killed.name(), account);
     String neighbor = UnrelatedPodChanges.NAME;
     assertThat(
             client
@@ -221,49 +246,53 @@ class MeshLeaseTest {
                 .getMetadata()
                 .getAnnotations())
         .containsKey("changed");
+    remainingMember = next;
   }
 
   @Tag("full")
   @Test
-  void podsInALeaseThatWasRestoredFromABackupDelayNobody(JvmMesh mesh) throws IOException {
-    JvmNode former = launch(mesh, "former", "greeter");
-    awaitMesh(former, 1);
+  @Order(1)
+  void podsInALeaseThatWasRestoredFromABackupDelayNobody() throws IOException {
+    JvmNode former = takeOnlyMember();
     // A paused process is as silent as the address of a deleted pod.
     former.sigstop();
-    pods.delete("former", 0);
+    pods.delete(former.name(), 0);
     Lease backup = client.leases().inNamespace(SHOP).withName("actormesh-greeter").get();
     client.resource(backup).delete();
     backup.getMetadata().setUid(null);
     backup.getMetadata().setResourceVersion(null);
     client.resource(backup).create();
 
-    awaitMesh(launch(mesh, "next", "greeter"), 1);
+    JvmNode restored = launch("restored", "greeter");
 
-    awaitRecorded("next");
+    awaitMesh(restored, 1);
+    awaitRecorded("restored");
+    remainingMember = restored;
   }
 
   @Tag("full")
   @Test
-  void deletedPodPreventsASecondMeshUntilItHasStopped(JvmMesh mesh) throws IOException {
-    JvmNode first = launch(mesh, "first", "greeter");
-    awaitMesh(first, 1);
+  @Order(2)
+  void deletedPodPreventsASecondMeshUntilItHasStopped() throws IOException {
+    JvmNode first = takeOnlyMember();
 
-    pods.delete("first", 600);
-    JvmNode second = launch(mesh, "second", "greeter");
+    pods.delete(first.name(), 600);
+    JvmNode second = launch("second", "greeter");
     awaitMesh(second, 2);
     first.sigterm();
     awaitRecorded("second");
-    pods.delete("first", 0);
+    pods.delete(first.name(), 0);
     awaitMesh(second, 1);
 
     second.sigstop();
     pods.delete("second", 0);
-    JvmNode third = launch(mesh, "third", "greeter");
+    JvmNode third = launch("third", "greeter");
     awaitProbe(third, "meshctl lost second --yes");
     awaitRecorded("second");
     // On this machine, the port of a dead process refuses connections, which proves its end.
     second.kill9();
     awaitMesh(third, 1);
     awaitRecorded("third");
+    remainingMember = third;
   }
 }
