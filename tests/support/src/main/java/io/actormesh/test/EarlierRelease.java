@@ -69,9 +69,11 @@ public final class EarlierRelease {
       String release = files.map(Path::toString).sorted().collect(joining(File.pathSeparator));
       Path classes =
           Files.createTempDirectory(Path.of("target"), "release-" + COMMIT + "-").toAbsolutePath();
+      // The sources may also refer to test classes that only the test's own JVM loads.
+      String visible = release + File.pathSeparator + System.getProperty("java.class.path");
       List<String> arguments =
           new ArrayList<>(
-              List.of("-parameters", "-proc:none", "-cp", release, "-d", classes.toString()));
+              List.of("-parameters", "-proc:none", "-cp", visible, "-d", classes.toString()));
       sources.forEach(source -> arguments.add(source.toString()));
       javac(arguments);
       return classes + File.pathSeparator + release;

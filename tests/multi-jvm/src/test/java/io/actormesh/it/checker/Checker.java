@@ -1,132 +1,150 @@
 package io.actormesh.it.checker;
 
-import static io.actormesh.it.checker.History.Guarantee.AT_LEAST_ONCE;
-import static io.actormesh.it.checker.History.Guarantee.EXACTLY_ONCE;
-import static java.util.concurrent.TimeUnit.SECONDS;
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.mapping;
-import static java.util.stream.Collectors.toList;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.it.checker.DeliveryLog.Delivery;
-import io.actormesh.it.checker.History.Destination;
-import io.actormesh.it.checker.History.Write;
+import io.actormesh.test.database.PostgresServer;
 import io.actormesh.testkit.jvm.JvmNode;
-import java.time.Duration;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Injects a sequence of faults under load, and collects the {@link History} of the run. A held
- * commit continues in the background during the following faults, until a fault stops the database.
- */
+/** Runs workloads on one mesh, injects the faults of a schedule, and collects the verdicts. */
 final class Checker implements AutoCloseable {
 
-  private static final int REPEATS_PER_FAULT = 25;
+  /** The size of the updated mesh, which survives the loss of a node because it has an arbiter. */
+  private static final int UPDATED_NODES = 2;
 
-  private final Run run;
-  private final ExecutorService background = Executors.newSingleThreadExecutor();
   private final long startNanos = System.nanoTime();
-  private @Nullable Future<?> heldCommit;
-
-  Checker(Run run) {
-    this.run = run;
-  }
+  private final Verdicts verdicts = new Verdicts();
+  private final List<Class<? extends Workload>> types;
+  private final List<Fault> faults;
+  private final String[] previousRelease;
+  private final Deployment deployment;
+  private final Run run;
+  private final Workloads workloads;
+  private final NodeFaults nodeFaults;
+  private final DatabaseFaults databaseFaults;
 
   /**
-   * Starts the cluster and the clients, injects the faults, and returns the acknowledged writes.
+   * Creates a checker, which starts nothing yet.
    *
-   * @param commitAge the minimum time for which a commit is held
+   * @param previousRelease the JVM options of a node of the previous release
    */
-  List<Write> inject(List<Fault> faults, Duration commitAge) throws Exception {
-    run.deployment().startCluster();
-    run.workload().start();
-    run.awaitProgress();
-    for (Fault fault : faults) {
-      inject(fault, commitAge);
-    }
-    awaitHeldCommit();
-    assertThat(run.deployment().nodes()).allMatch(JvmNode::alive);
-    return run.workload().stop();
+  Checker(
+      Schedule schedule,
+      List<Class<? extends Workload>> types,
+      String[] previousRelease,
+      Path directory) {
+    SharedFiles files = new SharedFiles(directory);
+    this.types = types;
+    this.faults = schedule.faults();
+    this.previousRelease = previousRelease.clone();
+    this.deployment = new Deployment(files, types.stream().map(Class::getName).toList());
+    this.run = new Run(schedule, files, deployment);
+    this.workloads = new Workloads(run, verdicts);
+    this.nodeFaults = new NodeFaults(run, workloads);
+    this.databaseFaults = new DatabaseFaults(run, workloads);
   }
 
-  private void inject(Fault fault, Duration commitAge) throws Exception {
-    if (Set.of(Fault.HELD_COMMIT, Fault.DATABASE_RESTART, Fault.DUMP_AND_RESTORE).contains(fault)) {
-      awaitHeldCommit();
-    }
-    run.workload().activeFaults.add(fault);
-    Callable<String> injection =
-        switch (fault) {
-          case HELD_COMMIT -> {
-            HeldCommit held = HeldCommit.begin(run);
-            yield () -> held.finish(commitAge);
+  /** Runs the schedule. If a fault fails, the workloads are verified without the later faults. */
+  Verdicts check() throws Exception {
+    System.out.println("RESULT " + run.schedule());
+    start();
+    verdicts.check(
+        "The mesh survives every fault",
+        () -> {
+          for (int step = 0; step < faults.size(); step++) {
+            inject(step);
           }
-          case POISON_EVENT -> () -> PoisonEvents.inject(run);
-          case KILL -> () -> NodeFaults.kill(run);
-          case ROLLING_RESTART -> () -> NodeFaults.rollingRestart(run);
-          case ROLLING_UPDATE -> () -> NodeFaults.rollingUpdate(run);
-          case DATABASE_RESTART -> () -> DatabaseFaults.restart(run);
-          case DUMP_AND_RESTORE -> () -> DatabaseFaults.dumpAndRestore(run);
-        };
-    if (fault == Fault.HELD_COMMIT) {
-      heldCommit = background.submit(() -> complete(fault, injection));
+          assertThat(deployment.nodes()).allMatch(JvmNode::alive);
+        });
+    workloads.callAll(Workload::stopClients);
+    workloads.callAll(Workload::finish);
+    // A pending redelivery could still repeat an effect, so the verifiers wait for it.
+    verdicts.check(
+        "No event stays pending",
+        () -> Run.await("an empty backlog", () -> run.client().pendingEvents("") == 0));
+    report("the work has ended");
+    verdicts.verify("No request fails while nodes drain and join", run.client()::forbiddenFailures);
+    workloads.callAll(workload -> workload.verify(verdicts));
+    if (verdicts.hasFailures()) {
+      System.out.println(deployment.logs() + "\n----- PostgreSQL\n" + deployment.database().log());
+      report("consumers: " + run.client().consumers("GET", "").body());
+    }
+    return verdicts;
+  }
+
+  private void start() throws Exception {
+    for (Class<? extends Workload> type : types) {
+      workloads.add(type);
+    }
+    deployment.databases().use(PostgresServer.start(), faults.contains(Fault.FAILOVER));
+    if (faults.contains(Fault.UPDATE)) {
+      deployment.useRelease(1, previousRelease);
     } else {
-      complete(fault, injection);
+      deployment.useRelease(2);
     }
+    deployment.startMesh(run.schedule().initialNodes(), true);
+    nodeFaults.awaitVoters();
+    report("started " + deployment.nodes());
+    workloads.call(Workload::start);
+    workloads.call(Workload::awaitProgress);
+    report("the workloads are running");
   }
 
-  private boolean complete(Fault fault, Callable<String> injection) throws Exception {
-    String evidence = injection.call();
-    run.workload().repeatEarlierWrites(REPEATS_PER_FAULT);
-    run.awaitProgress();
-    long seconds = (System.nanoTime() - startNanos) / 1_000_000_000;
-    System.out.println("Checker, %3d s, %s: %s".formatted(seconds, fault.title, evidence));
-    return run.workload().activeFaults.remove(fault);
+  private void inject(int step) throws Exception {
+    Fault fault = faults.get(step);
+    if (fault == Fault.CRASH || fault == Fault.PAUSE || fault == Fault.DRAIN) {
+      nodeFaults.ensureSpareNode();
+    }
+    workloads.call(workload -> workload.before(fault));
+    run.client().forbidFailures(fault.isPlanned());
+    Run.Action injection =
+        () -> {
+          report(fault + ": " + perform(step));
+          workloads.call(workload -> workload.after(fault));
+        };
+    if (fault == Fault.RESTORE) {
+      run.whileClientsPause(injection);
+    } else {
+      injection.run();
+    }
+    workloads.call(Workload::awaitProgress);
+    run.client().forbidFailures(false);
+    report(fault + " is over; failed requests so far: " + run.client().errors());
   }
 
-  private void awaitHeldCommit() throws Exception {
-    if (heldCommit != null) {
-      heldCommit.get(2 * Deployment.TIMEOUT.toSeconds(), SECONDS);
-    }
-  }
-
-  /** Reads the journal and everything that the destinations have received. */
-  History history(List<Write> writes) throws Exception {
-    StoredData data = new StoredData(run.deployment().database());
-    List<Destination> destinations = new ArrayList<>();
-    List<String> handlers = new ArrayList<>(Run.HANDLERS);
-    for (String service : List.of(CheckerNode.LEDGERS.name(), CheckerNode.TOPIC.name())) {
-      destinations.add(new Destination(service, EXACTLY_ONCE, data.journal(service), Set.of()));
-    }
-    for (int release = 1; release <= run.deployment().release(); release++) {
-      Map<String, List<String>> rows = data.rows(CheckerNode.view(release));
-      destinations.add(new Destination("view version " + release, EXACTLY_ONCE, rows, Set.of()));
-      if (release > 1) {
-        handlers.addAll(List.of(CheckerNode.fromBeginning(release), CheckerNode.fromNow(release)));
+  private String perform(int step) throws Exception {
+    Fault fault = faults.get(step);
+    return switch (fault) {
+      case UPDATE -> {
+        deployment.useRelease(deployment.release() + 1);
+        yield nodeFaults.replaceAll(fault, UPDATED_NODES);
       }
-    }
-    List<Delivery> deliveries = run.log().deliveries();
-    for (String handler : handlers) {
-      Map<String, List<String>> received =
-          deliveries.stream()
-              .filter(delivery -> delivery.handler().equals(handler))
-              .collect(groupingBy(Delivery::account, mapping(Delivery::write, toList())));
-      Set<String> optional = run.optional().getOrDefault(handler, Set.of());
-      destinations.add(new Destination(handler, AT_LEAST_ONCE, received, optional));
-    }
-    return new History(writes, data.journal(CheckerNode.ACCOUNTS.name()), destinations);
+      case ROLLBACK -> {
+        deployment.useRelease(deployment.release() + 1, previousRelease);
+        yield nodeFaults.replaceAll(fault, run.schedule().initialNodes());
+      }
+      case HELD_COMMIT, POISON_EVENTS -> "injected by the workloads";
+      case JOIN_AND_CRASH -> nodeFaults.joinAndCrash();
+      case CRASH -> nodeFaults.crash();
+      case PAUSE -> nodeFaults.pause();
+      case DRAIN -> nodeFaults.drain();
+      case DATABASE_CRASH, DATABASE_RESTART -> databaseFaults.restart(fault);
+      case FAILOVER -> databaseFaults.failOver();
+      case RESTORE -> databaseFaults.restore(faults.lastIndexOf(Fault.FAILOVER) > step);
+    };
+  }
+
+  private void report(String text) {
+    long seconds = NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
+    System.out.println("Checker, %3d s, %s".formatted(seconds, text));
   }
 
   @Override
   public void close() {
-    background.shutdownNow();
-    run.workload().close();
+    try (run) {
+      workloads.close();
+    }
   }
 }

@@ -2,8 +2,10 @@ package io.actormesh.it.checker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.actormesh.testkit.jvm.JvmNode;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -12,28 +14,39 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 
 /** An HTTP client that sends requests to the nodes in round-robin order. Thread-safe. */
-final class Client {
+public final class Client {
 
   /** The pseudo error code of a request that received no response. */
-  static final String NO_RESPONSE = "no response";
+  private static final String NO_RESPONSE = "no response";
 
+  private static final int RETRY_DELAY_MILLIS = 250;
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
-  /** A response. The error code is empty if the status is 2xx. */
-  record Response(int status, String code, String body) {
+  /** A response. The status is 0 if there was none, and the error code is empty for 2xx. */
+  public record Response(int status, String code, String body) {
 
-    boolean ok() {
+    public boolean ok() {
       return status / 100 == 2;
     }
 
-    JsonNode json() throws IOException {
+    /** Returns whether the mesh has failed to serve the request, as opposed to rejecting it. */
+    public boolean failed() {
+      return status == 0 || status == 409 || status == 429 || status >= 500;
+    }
+
+    public JsonNode json() throws IOException {
       return JSON.readTree(body);
+    }
+
+    public <T> T as(Class<T> type) throws IOException {
+      return JSON.readValue(body, type);
     }
   }
 
@@ -41,56 +54,97 @@ final class Client {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final Deployment deployment;
   private final AtomicInteger requests = new AtomicInteger();
+  private final AtomicInteger inFlight = new AtomicInteger();
   private final Map<String, Integer> errors = new ConcurrentHashMap<>();
+  private final Queue<String> forbiddenFailures = new ConcurrentLinkedQueue<>();
+  private volatile boolean failuresForbidden;
 
   Client(Deployment deployment) {
     this.deployment = deployment;
   }
 
-  /** Sends a deposit once, with the write ID as its idempotency key. */
-  Response deposit(String account, String write) throws InterruptedException {
-    String body =
-        "{\"id\":\"%s\",\"account\":\"%s\",\"write\":\"%s\"}".formatted(account, account, write);
-    return send(
-        node ->
-            jsonRequest(node, "POST", "/accounts/deposit", body).header("Idempotency-Key", write));
+  /**
+   * Sends a request to the ingress once.
+   *
+   * @param key the idempotency key, or an empty string
+   * @param body the JSON text, or an object that is converted to JSON
+   */
+  public Response send(String method, String path, String key, Object body)
+      throws IOException, InterruptedException {
+    boolean forbidden = failuresForbidden;
+    String json = body instanceof String text ? text : JSON.writeValueAsString(body);
+    HttpRequest.Builder request = request(method, nextNode().uri(path), json);
+    if (!key.isEmpty()) {
+      request.header("Idempotency-Key", key);
+    }
+    inFlight.incrementAndGet();
+    Response response = exchange(request);
+    inFlight.decrementAndGet();
+    if (response.failed()) {
+      errors.merge(response.code(), 1, Integer::sum);
+      if (forbidden) {
+        forbiddenFailures.add(method + " " + path + ": " + response);
+      }
+    }
+    return response;
   }
 
-  /** Sends a request with a JSON body to the ingress once. */
-  Response request(String method, String path, String body) throws InterruptedException {
-    return send(node -> jsonRequest(node, method, path, body));
+  /** Repeats a request until the mesh has served or rejected it. */
+  public Response sendUntilServed(String method, String path, String key, Object body)
+      throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + Run.TIMEOUT.toNanos();
+    Response response = send(method, path, key, body);
+    while (response.failed()) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new AssertionError(method + " " + path + " keeps failing: " + response);
+      }
+      Thread.sleep(RETRY_DELAY_MILLIS);
+      response = send(method, path, key, body);
+    }
+    return response;
   }
 
-  private static HttpRequest.Builder jsonRequest(
-      JvmNode node, String method, String path, String body) {
-    return HttpRequest.newBuilder(node.uri(path))
-        .header("Content-Type", "application/json")
-        .method(method, BodyPublishers.ofString(body));
-  }
-
-  /** Reads an account's row from the view, after the view has applied the account's events. */
-  Response statement(String account) throws InterruptedException {
-    return send(node -> HttpRequest.newBuilder(node.uri("/statements/" + account)));
+  /** Repeats a request until the mesh has served it, and asserts that its status is 2xx. */
+  @CanIgnoreReturnValue
+  public Response sendUntilOk(String method, String path, String key, Object body)
+      throws IOException, InterruptedException {
+    Response response = sendUntilServed(method, path, key, body);
+    if (!response.ok()) {
+      throw new AssertionError(method + " " + path + " was rejected: " + response);
+    }
+    return response;
   }
 
   /** Sends a request to {@code /mesh/v1/consumers} followed by the given suffix. */
-  Response consumers(String method, String suffix) throws InterruptedException {
-    return send(
-        node ->
-            HttpRequest.newBuilder(node.adminUri("/mesh/v1/consumers" + suffix))
-                .method(method, BodyPublishers.noBody()));
+  @CanIgnoreReturnValue
+  public Response consumers(String method, String suffix) throws InterruptedException {
+    return admin(nextNode(), method, "/mesh/v1/consumers" + suffix, "");
   }
 
-  /** Returns the response of one node's admin port. A failure does not count as an error. */
-  Response admin(JvmNode node, String path) throws InterruptedException {
-    return exchange(HttpRequest.newBuilder(node.adminUri(path)));
+  /** Sends a request to one node's admin port. A failure does not count as an error. */
+  public Response admin(JvmNode node, String method, String path, String body)
+      throws InterruptedException {
+    return exchange(request(method, node.adminUri(path), body));
   }
 
-  /** Returns the number of pending events of all consumers, or -1 if it is unavailable. */
-  long pendingEvents() throws IOException, InterruptedException {
-    Response response = consumers("GET", "");
+  public JvmNode nextNode() {
+    List<JvmNode> nodes = deployment.nodes();
+    return nodes.get(requests.getAndIncrement() % nodes.size());
+  }
+
+  /**
+   * Returns the number of pending events, or -1 if it is unavailable.
+   *
+   * @param suffix a slash and the name of a consumer, or an empty string for all consumers
+   */
+  public long pendingEvents(String suffix) throws IOException, InterruptedException {
+    Response response = consumers("GET", suffix);
     List<JsonNode> counts = response.ok() ? response.json().findValues("pendingEvents") : List.of();
     return counts.isEmpty() ? -1 : counts.stream().mapToLong(JsonNode::asLong).sum();
+  }
+
+  int inFlight() {
+    return inFlight.get();
   }
 
   /** Returns the number of failed requests for each error code. */
@@ -98,27 +152,25 @@ final class Client {
     return new TreeMap<>(errors);
   }
 
-  int errors(String code) {
-    return errors.getOrDefault(code, 0);
+  /** Sets whether the failure of a request that starts from now on is a violation. */
+  void forbidFailures(boolean forbidden) {
+    failuresForbidden = forbidden;
   }
 
-  private Response send(Function<JvmNode, HttpRequest.Builder> request)
-      throws InterruptedException {
-    List<JvmNode> nodes = deployment.nodes();
-    Response response =
-        nodes.isEmpty()
-            ? new Response(0, NO_RESPONSE, "No node is running")
-            : exchange(request.apply(nodes.get(requests.getAndIncrement() % nodes.size())));
-    if (!response.ok()) {
-      errors.merge(response.code(), 1, Integer::sum);
-    }
-    return response;
+  List<String> forbiddenFailures() {
+    return List.copyOf(forbiddenFailures);
+  }
+
+  private static HttpRequest.Builder request(String method, URI uri, String body) {
+    return HttpRequest.newBuilder(uri)
+        .timeout(Duration.ofSeconds(30))
+        .header("Content-Type", "application/json")
+        .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));
   }
 
   private Response exchange(HttpRequest.Builder request) throws InterruptedException {
     try {
-      HttpResponse<String> response =
-          http.send(request.timeout(Duration.ofSeconds(30)).build(), BodyHandlers.ofString());
+      HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
       int status = response.statusCode();
       String body = response.body();
       if (status / 100 == 2) {

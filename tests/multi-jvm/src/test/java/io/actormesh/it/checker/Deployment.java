@@ -1,157 +1,183 @@
 package io.actormesh.it.checker;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.test.UnusedPorts;
 import io.actormesh.test.database.PostgresDatabase;
-import io.actormesh.test.database.PostgresServer;
 import io.actormesh.testkit.jvm.JvmMesh;
 import io.actormesh.testkit.jvm.JvmNode;
 import io.actormesh.testkit.jvm.JvmNodeBuilder;
-import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** The system under test: three {@link CheckerNode} JVMs and a PostgreSQL database. */
-final class Deployment implements AutoCloseable {
+/**
+ * The system under test: {@link CheckerNode} JVMs and PostgreSQL. One thread changes it, and any
+ * thread may call the public methods.
+ */
+public final class Deployment implements AutoCloseable {
 
-  /** The timeout of every wait, which allows for a heavily loaded machine. */
-  static final Duration TIMEOUT = Duration.ofMinutes(4);
+  /** A timeout below the minute for which a leaked pool thread would keep a JVM alive. */
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(55);
 
-  private static final int NODES = 3;
+  /** The settings that a node keeps when it restarts. */
+  private record Identity(String name, int port, List<Integer> seeds) {}
 
   private final JvmMesh mesh = JvmMesh.of(CheckerNode.class, 1);
-  private final DeliveryLog log;
+  private final Databases databases = new Databases();
+  private final SharedFiles files;
+  private final List<String> workloads;
   private final List<JvmNode> nodes = new CopyOnWriteArrayList<>();
-  private final Map<JvmNode, Integer> clusterPorts = new ConcurrentHashMap<>();
-  private volatile PostgresDatabase database;
-  private int release = 1;
-  private UnaryOperator<JvmNodeBuilder> application = UnaryOperator.identity();
+  private final Map<String, Identity> identities = new HashMap<>();
+  private final Map<JvmNode, Long> lostMillis = new ConcurrentHashMap<>();
+  private volatile int release;
+  private String[] libraries = {};
   private boolean arbiter;
 
-  /** Creates a deployment without nodes. Closing it also closes the database. */
-  Deployment(PostgresDatabase database, DeliveryLog log) {
-    this.database = database;
-    this.log = log;
+  /** Creates a deployment without servers, for the workloads with the given class names. */
+  Deployment(SharedFiles files, List<String> workloads) {
+    this.files = files;
+    this.workloads = workloads;
   }
 
-  PostgresDatabase database() {
-    return database;
+  /** Returns the current primary. */
+  public PostgresDatabase database() {
+    return databases.primary();
   }
 
-  /** Returns the database as a server, which the test must have started for itself. */
-  PostgresServer server() {
-    return (PostgresServer) database;
+  Databases databases() {
+    return databases;
   }
 
-  /** Returns the nodes that have become ready and have not been stopped. */
-  List<JvmNode> nodes() {
+  /** Returns the nodes that have become ready and have not been stopped, oldest first. */
+  public List<JvmNode> nodes() {
     return List.copyOf(nodes);
   }
 
-  /** Returns the release of the application that new nodes run. */
-  int release() {
-    return release;
-  }
-
-  void nextRelease() {
-    release++;
+  /** Returns all processes of the run, including those that have exited. */
+  public List<JvmNode> processes() {
+    return mesh.nodes();
   }
 
   /**
-   * Makes new nodes run another application, with the arguments of {@link CheckerNode}.
-   *
-   * @param jvmOptions further options, such as those that select the previous release
+   * Returns the time at which a process was killed or suspended, in milliseconds since the epoch,
+   * or {@link Long#MAX_VALUE}. A suspended process may complete its work when it resumes.
    */
-  void useApplication(Class<?> main, String... jvmOptions) {
-    application = node -> node.main(main).jvm(jvmOptions);
+  public long lostMillis(long pid) {
+    return lostMillis.entrySet().stream()
+        .filter(lost -> lost.getKey().pid() == pid)
+        .mapToLong(Map.Entry::getValue)
+        .findAny()
+        .orElse(Long.MAX_VALUE);
   }
 
-  /** Makes new nodes use the database as their arbiter and their only discovery method. */
-  void useArbiter() {
-    arbiter = true;
+  /** Returns the release of the application that new nodes run. */
+  public int release() {
+    return release;
   }
 
-  /** Starts the nodes of a new cluster. */
-  void startCluster() {
-    startCluster(NODES);
+  /** Sets the release of the application for new nodes, and the JVM options of their libraries. */
+  void useRelease(int application, String... jvmOptions) {
+    release = application;
+    libraries = jvmOptions.clone();
   }
 
-  void startCluster(int size) {
+  boolean hasArbiter() {
+    return arbiter;
+  }
+
+  /** Starts a new mesh, whose nodes find each other through the arbiter or through seeds. */
+  void startMesh(int size, boolean withArbiter) {
+    arbiter = withArbiter;
     List<Integer> ports = IntStream.range(0, size).mapToObj(node -> UnusedPorts.next()).toList();
-    awaitReady(ports.stream().map(port -> launch(port, ports)).toList());
+    List<JvmNode> launched = ports.stream().map(port -> launch(newIdentity(port, ports))).toList();
+    launched.forEach(this::awaitReady);
   }
 
-  /** Starts a node that joins the cluster, and waits until it is ready. */
-  void addNode() {
-    addNodes(1);
-  }
-
-  /** Starts nodes concurrently, and waits until all of them have joined the cluster. */
-  void addNodes(int count) {
-    List<Integer> seeds = nodes.stream().map(clusterPorts::get).toList();
-    awaitReady(
-        IntStream.range(0, count).mapToObj(node -> launch(UnusedPorts.next(), seeds)).toList());
-  }
-
-  private void awaitReady(List<JvmNode> launched) {
-    launched.forEach(node -> node.awaitReady(TIMEOUT));
-    nodes.addAll(launched);
-  }
-
-  private JvmNode launch(int port, List<Integer> seeds) {
-    String name = "n" + (clusterPorts.size() + 1);
-    JvmNodeBuilder builder =
-        application
-            .apply(mesh.node(name))
-            .arguments(name, Integer.toString(release), log.directory().toString())
-            .jvm("-Dactormesh.drain.quiet-period=100ms", "-Dactormesh.state.connections=6")
-            // Partitions move one at a time, so their number determines how long a restart takes.
-            .jvm("-Dactormesh.keyed.partitions=12")
-            .env("MESH_PORT", Integer.toString(port))
-            .env("MESH_STATE_URL", database.url())
-            .env("MESH_STATE_USER", "shop");
-    if (arbiter) {
-      builder.env("MESH_ARBITER", "postgresql").env("MESH_SEEDS", "");
-    } else {
-      builder.env(
-          "MESH_SEEDS", seeds.stream().map(seed -> "127.0.0.1:" + seed).collect(joining(",")));
-    }
-    JvmNode node = builder.launch();
-    clusterPorts.put(node, port);
+  /** Starts a node that joins the mesh, and waits until it is ready. */
+  JvmNode addNode() {
+    JvmNode node = launch(newIdentity(UnusedPorts.next(), List.of()));
+    awaitReady(node);
     return node;
   }
 
-  /** Sends SIGTERM to a node, and asserts that it drains and exits. */
-  void drain(JvmNode node) {
+  /** Starts a node with the name, the cluster port and the files of one that has exited. */
+  void restart(JvmNode exited) {
+    awaitReady(launch(identityOf(exited)));
+  }
+
+  private Identity newIdentity(int port, List<Integer> seeds) {
+    Identity identity = new Identity("n" + (identities.size() + 1), port, seeds);
+    identities.put(identity.name(), identity);
+    return identity;
+  }
+
+  private Identity identityOf(JvmNode node) {
+    return requireNonNull(identities.get(node.name()));
+  }
+
+  private void awaitReady(JvmNode node) {
+    node.awaitReady(JvmMesh.START_LIMIT);
+    nodes.add(node);
+  }
+
+  private JvmNode launch(Identity identity) {
+    List<String> arguments = new ArrayList<>(List.of("" + release, files.directory().toString()));
+    arguments.addAll(workloads);
+    JvmNodeBuilder builder =
+        mesh.node(identity.name())
+            .jvm(libraries)
+            .arguments(arguments.toArray(String[]::new))
+            // Partitions move one at a time, so their number determines how long a drain takes.
+            .jvm("-Dactormesh.keyed.partitions=6", "-Dactormesh.state.connections=6")
+            .env("MESH_PORT", Integer.toString(identity.port()))
+            .env("MESH_POLICIES_DIR", files.directory().resolve(identity.name()).toString())
+            .env("MESH_STATE_URL", databases.url())
+            .env("MESH_STATE_USER", "shop");
+    if (arbiter) {
+      return builder.env("MESH_ARBITER", "postgresql").env("MESH_SEEDS", "").launch();
+    }
+    String seeds =
+        Stream.concat(identity.seeds().stream(), nodes.stream().map(n -> identityOf(n).port()))
+            .distinct()
+            .map(port -> "127.0.0.1:" + port)
+            .collect(joining(","));
+    return builder.env("MESH_SEEDS", seeds).launch();
+  }
+
+  /** Takes a node out of rotation, starts its drain, and asserts that it exits normally. */
+  void drain(JvmNode node, Run.Action trigger) throws Exception {
     assertThat(node.alive()).as("%s is running", node).isTrue();
     nodes.remove(node);
-    node.sigterm();
-    assertThat(node.awaitEnd(TIMEOUT)).as("exit code of %s", node).isIn(0, 143);
+    trigger.run();
+    assertThat(node.awaitEnd(EXIT_TIMEOUT)).as("exit code of %s", node).isIn(0, 143);
   }
 
   /** Sends SIGKILL to a node, and asserts that this signal terminated it. */
   void kill(JvmNode node) {
-    node.kill9();
     nodes.remove(node);
-    assertThat(node.awaitEnd(TIMEOUT)).as("exit code of %s", node).isEqualTo(137);
+    node.kill9();
+    lostMillis.put(node, System.currentTimeMillis());
+    assertThat(node.awaitEnd(EXIT_TIMEOUT)).as("exit code of %s", node).isEqualTo(137);
   }
 
-  /** Replaces the database server with a new server that is restored from a dump. */
-  void moveDatabase() throws IOException, InterruptedException {
-    try (PostgresDatabase previous = database) {
-      database = PostgresServer.restore(previous);
-    }
+  /** Sends SIGSTOP to a node, and takes it out of rotation. */
+  void suspend(JvmNode node) {
+    nodes.remove(node);
+    node.sigstop();
+    lostMillis.put(node, System.currentTimeMillis());
   }
 
-  String logs() throws IOException {
-    return mesh.logs() + "\n----- PostgreSQL\n" + database.log();
+  String logs() {
+    return mesh.logs();
   }
 
   @Override
@@ -159,7 +185,7 @@ final class Deployment implements AutoCloseable {
     try {
       mesh.close();
     } finally {
-      database.close();
+      databases.close();
     }
   }
 }

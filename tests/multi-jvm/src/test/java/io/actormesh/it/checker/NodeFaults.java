@@ -2,84 +2,114 @@ package io.actormesh.it.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.actormesh.runtime.failure.FailureCode;
 import io.actormesh.testkit.jvm.JvmNode;
-import java.io.IOException;
 import java.util.List;
+import java.util.Random;
+import java.util.regex.Pattern;
 
-/** The faults that stop nodes. Each method returns the evidence that its fault occurred. */
+/**
+ * The faults that stop nodes. A start costs many CPU seconds, so a lost node is replaced only when
+ * another fault needs it. Each method returns the evidence that its fault occurred.
+ */
 final class NodeFaults {
 
-  private NodeFaults() {}
+  private static final Pattern VOTER = Pattern.compile("(?m)^mesh_cluster_arbiter_up.* 1(\\.0)?$");
 
-  /** Kills a node whose handlers have applied events without acknowledging them. */
-  static String kill(Run run) throws IOException {
-    List<JvmNode> nodes = run.deployment().nodes();
-    // The victim must hold an account, because its handlers would otherwise have nothing to do.
-    List<String> active =
-        run.log().deliveries().stream()
-            .filter(each -> each.handler().equals(CheckerNode.AUDIT))
-            .filter(each -> each.account().startsWith("account"))
-            .map(DeliveryLog.Delivery::node)
-            .toList();
-    List<JvmNode> candidates = nodes.stream().filter(n -> active.contains(n.name())).toList();
-    JvmNode victim = candidates.get(run.random().nextInt(candidates.size()));
-    List<String> names = List.of(victim.name());
-    run.stallHandlers(names);
-    run.deployment().kill(victim);
-    run.deployment().addNode();
-    return "%s exited with code 137; other nodes repeated its %d unacknowledged deliveries"
-        .formatted(victim.name(), run.awaitRedelivery(names));
+  private final Run run;
+  private final Deployment deployment;
+  private final Workloads workloads;
+  private final Random random;
+
+  NodeFaults(Run run, Workloads workloads) {
+    this.run = run;
+    this.deployment = run.deployment();
+    this.workloads = workloads;
+    this.random = new Random(run.schedule().seed());
   }
 
-  /** Replaces each node with a node of the same release. */
-  static String rollingRestart(Run run) {
-    return replaceNodes(run, () -> {});
-  }
-
-  /** Replaces each node with a node of the next release. */
-  static String rollingUpdate(Run run) throws IOException {
-    run.deployment().nextRelease();
-    int release = run.deployment().release();
-    String fromNow = CheckerNode.fromNow(release);
-    String unavailable = FailureCode.VIEW_UNAVAILABLE.code();
-    int unavailableBefore = run.client().errors(unavailable);
-    int readsBefore = run.workload().viewReads();
-    String replaced =
-        replaceNodes(
-            run,
-            () -> {
-              // From now on, the new consumers must also receive the writes of the old nodes.
-              run.allowOmission(fromNow, run.workload().writeIds());
-              run.awaitProgress();
-            });
-    run.awaitCondition(
-        "deliveries to the new consumers",
-        () ->
-            !run.log().received(fromNow, "account0").isEmpty()
-                && !run.log().received(CheckerNode.fromBeginning(release), "account0").isEmpty());
-    int reads = run.workload().viewReads() - readsBefore;
-    assertThat(reads).as("reads of the view during the update").isPositive();
-    assertThat(run.client().errors(unavailable)).as(unavailable).isEqualTo(unavailableBefore);
-    return "%s; two consumers and view version %d were added while the view answered %d reads"
-        .formatted(replaced, release, reads);
-  }
-
-  private static String replaceNodes(Run run, Runnable afterFirstStart) {
-    List<JvmNode> previous = run.deployment().nodes();
-    for (int i = 0; i < previous.size(); i++) {
-      run.deployment().addNode();
-      if (i == 0) {
-        afterFirstStart.run();
-      }
-      run.deployment().drain(previous.get(i));
+  /** Adds a node if the mesh would not survive the loss of one. */
+  void ensureSpareNode() {
+    if (deployment.nodes().size() < (deployment.hasArbiter() ? 2 : 3)) {
+      var unused = deployment.addNode();
+      awaitVoters();
     }
-    List<JvmNode> current = run.deployment().nodes();
-    assertThat(current).hasSameSizeAs(previous).doesNotContainAnyElementsOf(previous);
-    return names(previous) + " drained and were replaced by " + names(current);
   }
 
-  static List<String> names(List<JvmNode> nodes) {
-    return nodes.stream().map(JvmNode::name).toList();
+  String crash() throws Exception {
+    List<JvmNode> nodes = deployment.nodes();
+    return kill(Fault.CRASH, nodes.get(random.nextInt(nodes.size())));
+  }
+
+  String joinAndCrash() throws Exception {
+    JvmNode newcomer = deployment.addNode();
+    awaitVoters();
+    return kill(Fault.JOIN_AND_CRASH, newcomer);
+  }
+
+  private String kill(Fault fault, JvmNode victim) throws Exception {
+    workloads.interrupt(fault, List.of(victim));
+    deployment.kill(victim);
+    workloads.call(workload -> workload.during(fault));
+    return victim.name() + " exited with code 137";
+  }
+
+  String pause() throws Exception {
+    JvmNode victim = deployment.nodes().get(0);
+    workloads.interrupt(Fault.PAUSE, List.of(victim));
+    deployment.suspend(victim);
+    workloads.call(workload -> workload.during(Fault.PAUSE));
+    victim.sigcont();
+    return "%s resumed after its removal, and exited with code %d"
+        .formatted(victim.name(), victim.awaitEnd(Run.TIMEOUT));
+  }
+
+  String drain() throws Exception {
+    JvmNode leaving = deployment.nodes().get(0);
+    JvmNode other = deployment.nodes().get(1);
+    String path = "/mesh/v1/nodes/" + leaving.name() + "/drain";
+    deployment.drain(
+        leaving,
+        () -> assertThat(run.client().admin(other, "POST", path, "").status()).isEqualTo(202));
+    deployment.restart(leaving);
+    onJoined(Fault.DRAIN);
+    return leaving.name() + " drained and restarted";
+  }
+
+  /**
+   * Replaces all nodes with nodes of the selected release. One new node joins first. Each former
+   * node then drains, and restarts in place while the mesh has fewer than {@code size} nodes.
+   */
+  String replaceAll(Fault fault, int size) throws Exception {
+    List<JvmNode> former = deployment.nodes();
+    var unused = deployment.addNode();
+    onJoined(fault);
+    for (JvmNode node : former) {
+      deployment.drain(node, node::sigterm);
+      if (deployment.nodes().size() < size) {
+        deployment.restart(node);
+        onJoined(fault);
+      }
+    }
+    return former + " drained and were replaced by " + deployment.nodes();
+  }
+
+  private void onJoined(Fault fault) throws Exception {
+    awaitVoters();
+    workloads.call(
+        workload -> {
+          workload.during(fault);
+          workload.awaitProgress();
+        });
+  }
+
+  /** Waits until each node has a vote in the arbiter, which only a voter can give to a new node. */
+  void awaitVoters() {
+    if (deployment.hasArbiter()) {
+      for (JvmNode node : deployment.nodes()) {
+        Run.await(
+            "the vote of " + node,
+            () -> VOTER.matcher(run.client().admin(node, "GET", "/metrics", "").body()).find());
+      }
+    }
   }
 }

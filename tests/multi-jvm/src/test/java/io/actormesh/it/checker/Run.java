@@ -1,121 +1,123 @@
 package io.actormesh.it.checker;
 
-import static io.actormesh.it.checker.Deployment.TIMEOUT;
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.stream.Collectors.toSet;
-import static org.awaitility.Awaitility.await;
-
-import io.actormesh.it.checker.DeliveryLog.Delivery;
-import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.awaitility.Awaitility;
 
-/**
- * The components of a checker run, which the faults share.
- *
- * @param optional the write IDs that each consumer may omit
- */
-record Run(
-    Deployment deployment,
-    DeliveryLog log,
-    Client client,
-    Workload workload,
-    Random random,
-    Map<String, Set<String>> optional) {
+/** The components of a run, which the faults and the workloads share. Thread-safe. */
+public final class Run implements AutoCloseable {
 
-  /** The handlers of the first release. */
-  static final List<String> HANDLERS =
-      List.of(
-          CheckerNode.AUDIT,
-          CheckerNode.LEDGER_FEED,
-          CheckerNode.PUBLISHER,
-          CheckerNode.MAIL,
-          CheckerNode.SEARCH);
+  /** The timeout of every wait, which allows for a heavily loaded machine. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("checker.timeout", 180));
 
-  static Run of(Deployment deployment, DeliveryLog log, long seed) {
-    Client client = new Client(deployment);
-    Random random = new Random(seed);
-    Workload workload = new Workload(client, new Random(random.nextLong()));
-    return new Run(deployment, log, client, workload, random, new ConcurrentHashMap<>());
+  private static final long MAX_POLL_MILLIS = 250;
+
+  /** An action without a result. */
+  public interface Action {
+    void run() throws Exception;
   }
 
-  /** Allows a consumer to omit the given writes. */
-  void allowOmission(String consumer, Set<String> writes) {
-    optional.computeIfAbsent(consumer, name -> ConcurrentHashMap.newKeySet()).addAll(writes);
+  private final Schedule schedule;
+  private final SharedFiles files;
+  private final Deployment deployment;
+  private final Client client;
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final ReadWriteLock pause = new ReentrantReadWriteLock(true);
+
+  /** Creates a run. Closing it also closes the deployment. */
+  Run(Schedule schedule, SharedFiles files, Deployment deployment) {
+    this.schedule = schedule;
+    this.files = files;
+    this.deployment = deployment;
+    this.client = new Client(deployment);
   }
 
-  /** Waits for a condition, and fails immediately if a client fails. */
-  void awaitCondition(String description, Callable<Boolean> condition) {
-    await(description)
+  public Schedule schedule() {
+    return schedule;
+  }
+
+  public SharedFiles files() {
+    return files;
+  }
+
+  public Deployment deployment() {
+    return deployment;
+  }
+
+  public Client client() {
+    return client;
+  }
+
+  /** Starts an action, which is interrupted at the end of the run. */
+  public Future<?> inBackground(Action action) {
+    return threads.submit(
+        () -> {
+          action.run();
+          return true;
+        });
+  }
+
+  /** Runs actions concurrently, and waits for all of them. */
+  public void inParallel(List<Action> actions) throws Exception {
+    awaitAll(actions.stream().<Future<?>>map(this::inBackground).toList());
+  }
+
+  /** Runs an action while no client of any workload is in a round. */
+  public void whileClientsPause(Action action) throws Exception {
+    runLocked(pause.writeLock(), action);
+  }
+
+  void unlessPaused(Action round) throws Exception {
+    runLocked(pause.readLock(), round);
+  }
+
+  private static void runLocked(Lock lock, Action action) throws Exception {
+    lock.lockInterruptibly();
+    try {
+      action.run();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Waits for background actions, each of which has its own timeouts, and rethrows a failure. */
+  public static void awaitAll(List<Future<?>> actions) throws Exception {
+    for (Future<?> action : actions) {
+      try {
+        action.get();
+      } catch (ExecutionException failed) {
+        if (failed.getCause() instanceof Error error) {
+          throw error;
+        }
+        throw failed.getCause() instanceof Exception cause ? cause : failed;
+      }
+    }
+  }
+
+  /** Polls a condition immediately, and then at intervals that double from 10 ms to 250 ms. */
+  static void await(String description, Callable<Boolean> condition) {
+    Awaitility.await(description)
         .atMost(TIMEOUT)
-        .pollInterval(200, MILLISECONDS)
-        .until(
-            () -> {
-              workload.checkClients();
-              return condition.call();
-            });
+        .pollInSameThread()
+        .dontCatchUncaughtExceptions()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(
+            (count, previous) ->
+                Duration.ofMillis(Math.min(MAX_POLL_MILLIS, Math.max(10, 2 * previous.toMillis()))))
+        .until(condition);
   }
 
-  /** Waits until no consumer has a pending event. */
-  void awaitEmptyBacklog() {
-    awaitCondition("an empty backlog", () -> client.pendingEvents() == 0);
-  }
-
-  /** Waits until every handler has received a new write of every regular account. */
-  void awaitProgress() {
-    Set<String> earlier = workload.writeIds();
-    workload.wakeClients();
-    awaitCondition(
-        "new writes of all accounts reach all handlers",
-        () -> countHandlerAccountPairs(earlier) == HANDLERS.size() * Workload.ACCOUNTS);
-  }
-
-  private int countHandlerAccountPairs(Set<String> excluded) throws IOException {
-    return log.deliveries().stream()
-        .filter(each -> HANDLERS.contains(each.handler()) && each.account().startsWith("account"))
-        .filter(each -> !excluded.contains(each.write()))
-        .map(each -> List.of(each.handler(), each.account()))
-        .collect(toSet())
-        .size();
-  }
-
-  /**
-   * Stalls the handlers of the given nodes, and waits until each handler has applied an event that
-   * it will never acknowledge.
-   */
-  void stallHandlers(List<String> nodes) {
-    nodes.forEach(log::stall);
-    workload.wakeClients();
-    awaitCondition(
-        "stalled deliveries of all handlers",
-        () -> stalled(nodes).stream().map(Delivery::handler).toList().containsAll(HANDLERS));
-  }
-
-  /** Returns the deliveries that have stalled on the given nodes. */
-  List<Delivery> stalled(List<String> nodes) throws IOException {
-    return log.deliveries().stream()
-        .filter(each -> each.stalled() && nodes.contains(each.node()))
-        .toList();
-  }
-
-  /**
-   * Waits until other nodes have completed all deliveries that stalled, and returns their number.
-   */
-  int awaitRedelivery(List<String> nodes) throws IOException {
-    Set<List<String>> interrupted = handlersAndWrites(stalled(nodes));
-    awaitCondition(
-        "the redelivery of the events that stalled on " + nodes,
-        () ->
-            handlersAndWrites(log.deliveries().stream().filter(each -> !each.stalled()).toList())
-                .containsAll(interrupted));
-    return interrupted.size();
-  }
-
-  private static Set<List<String>> handlersAndWrites(List<Delivery> deliveries) {
-    return deliveries.stream().map(each -> List.of(each.handler(), each.write())).collect(toSet());
+  @Override
+  public void close() {
+    threads.shutdownNow();
+    deployment.close();
   }
 }

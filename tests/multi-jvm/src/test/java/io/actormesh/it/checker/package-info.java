@@ -1,6 +1,6 @@
 /**
- * A fault checker for consumers, idempotency keys, views and topics, on several JVMs and a real
- * PostgreSQL server.
+ * The fault schedule, which injects faults into a mesh of JVMs and its PostgreSQL server while each
+ * {@link io.actormesh.it.checker.Workload} runs.
  */
 @NullMarked
 package io.actormesh.it.checker;

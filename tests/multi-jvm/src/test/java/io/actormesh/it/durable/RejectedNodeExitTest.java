@@ -24,9 +24,9 @@ class RejectedNodeExitTest {
     try (PostgresDatabase database = PostgresDatabase.create()) {
       String user = database.name();
       database.execute("create schema staging; create user " + user + " superuser");
-      JvmNodeBuilder staying = SingleWriterTest.node(mesh, "staying", database);
+      JvmNodeBuilder staying = CartNodes.node(mesh, "staying", database);
       JvmNodeBuilder moved =
-          SingleWriterTest.node(mesh, "moved", database)
+          CartNodes.node(mesh, "moved", database)
               .env("MESH_STATE_USER", user)
               .jvm("-Dpekko.coordinated-shutdown.exit-jvm=on");
       JvmNode rejected = mesh.start(List.of(staying, moved)).get(1);

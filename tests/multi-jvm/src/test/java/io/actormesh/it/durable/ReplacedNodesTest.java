@@ -82,13 +82,13 @@ class ReplacedNodesTest {
     try (PostgresServer database = PostgresServer.startWithFsync()) {
       archiveClasses(database);
       mesh.start(IntStream.range(0, NODES).mapToObj(index -> node(mesh, index, database)).toList());
-      MeshNode driver = SingleWriterTest.driver(mesh);
+      MeshNode driver = CartNodes.driver(mesh);
       try {
         long loadStartNanos = System.nanoTime();
         CartLoad load =
             CartLoad.atRandom(
                 driver.asService().client(Cart.CONTRACT).inline(), CARTS, CALLS_PER_SECOND);
-        SingleWriterTest.awaitAllCartsServed(load, loadStartNanos);
+        CartNodes.awaitAllCartsServed(load, loadStartNanos);
         long startNanos = System.nanoTime();
         for (int round = 0; round < REPLACEMENTS; round++) {
           leave(mesh.nodes().get(round), load);
@@ -149,7 +149,7 @@ class ReplacedNodesTest {
   }
 
   private JvmNodeBuilder productionNode(JvmMesh mesh, String name, PostgresServer database) {
-    return SingleWriterTest.node(mesh, name, database)
+    return CartNodes.node(mesh, name, database)
         .jvm("-cp", classPath, "-Dactormesh.warm-up=3s")
         .jvm("-Dpekko.remote.artery.advanced.test-mode=off")
         .jvm(GC_THREAD_PRIORITY)
