@@ -38,7 +38,7 @@ public final class StatelessWorkload extends Workload {
    * draining node then closes the connection while it is idle, without first announcing the close.
    */
   private static final List<Duration> INTERVALS =
-      List.of(Duration.ofMillis(150), Duration.ofMillis(1_500));
+      List.of(Duration.ofMillis(50), Duration.ofMillis(1_500));
 
   /** Log messages about unreadable data. */
   private static final List<String> DECODING_ERRORS =
@@ -61,6 +61,9 @@ public final class StatelessWorkload extends Workload {
   public static final class Services implements Application {
     static final String EXECUTIONS = "tally-executions";
 
+    /** The delay of each reply, so that every step of a drain finds calls in flight. */
+    private static final Duration LATENCY = Duration.ofMillis(100);
+
     @Override
     public void declare(MeshNodeBuilder node, Context context) {
       ServiceContract<Command> contract = ServiceContract.of("tally", Command.class);
@@ -68,15 +71,13 @@ public final class StatelessWorkload extends Workload {
     }
 
     private static Behavior<Command> tally(Context context) {
-      return Behaviors.receive(Command.class)
-          .onMessage(
-              Count.class,
-              count -> {
-                context.files().append(EXECUTIONS, "" + count.id());
-                count.replyTo().tell(new Counted(count.id()));
-                return Behaviors.same();
-              })
-          .build();
+      return Behaviors.receive(
+          (actor, command) -> {
+            Count count = (Count) command;
+            context.files().append(EXECUTIONS, "" + count.id());
+            var unused = actor.scheduleOnce(LATENCY, count.replyTo(), new Counted(count.id()));
+            return Behaviors.same();
+          });
     }
   }
 
