@@ -69,7 +69,9 @@ final class Checker implements AutoCloseable {
     workloads.callAll(workload -> workload.verify(verdicts));
     if (verdicts.hasFailures()) {
       System.out.println(deployment.logs() + "\n----- PostgreSQL\n" + deployment.database().log());
-      report("consumers: " + run.client().consumers("GET", "").body());
+      if (!deployment.nodes().isEmpty()) {
+        report("consumers: " + run.client().consumers("GET", "").body());
+      }
     }
     return verdicts;
   }

@@ -129,6 +129,9 @@ public final class Client {
 
   public JvmNode nextNode() {
     List<JvmNode> nodes = deployment.nodes();
+    if (nodes.isEmpty()) {
+      throw new IllegalStateException("No node is running");
+    }
     return nodes.get(requests.getAndIncrement() % nodes.size());
   }
 

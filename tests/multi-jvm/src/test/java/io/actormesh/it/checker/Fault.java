@@ -15,16 +15,19 @@ public enum Fault {
   JOIN_AND_CRASH,
   /** SIGKILL for a random node, between {@code interrupt} and {@code during}. */
   CRASH,
-  /** SIGSTOP for the oldest node until {@code during} has returned. The node must then exit. */
+  /**
+   * SIGSTOP for the oldest node, from the end of {@code interrupt} to the end of {@code during}.
+   * The other nodes remove it meanwhile, so it must then exit.
+   */
   PAUSE,
   /**
    * A drain of the oldest node through the admin API, and its restart at the same address. It then
    * calls {@code during}.
    */
   DRAIN,
-  /** A crash of PostgreSQL, and its recovery. */
+  /** A crash of PostgreSQL after {@code interrupt}, and its recovery. */
   DATABASE_CRASH,
-  /** A clean shutdown of PostgreSQL, and its restart. */
+  /** A clean shutdown of PostgreSQL after {@code interrupt}, and its restart. */
   DATABASE_RESTART,
   /** A crash of the primary after {@code interrupt}, and the promotion of a synchronous standby. */
   FAILOVER,
