@@ -2,6 +2,7 @@ package io.actormesh.it.workloads;
 
 import static io.actormesh.runtime.node.EntityDecision.persist;
 import static io.actormesh.runtime.node.EntityDecision.reply;
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.actormesh.client.MeshClient;
@@ -134,7 +135,9 @@ public final class TransferWorkload extends Workload {
                     .<Balance>at(
                         transfer.name(),
                         event.timestamp(),
-                        replyTo -> new Credit(transfer.to(), transfer.cents(), replyTo));
+                        replyTo -> new Credit(transfer.to(), transfer.cents(), replyTo))
+                    // A redelivery must schedule the reminder again after it has been sent.
+                    .thenApplyAsync(done -> done, CompletableFuture.delayedExecutor(2, SECONDS));
             case HTTP_REQUEST, HTTP_ONE_WAY, JAVA_CLIENT, WORKFLOW_STEP ->
                 CompletableFuture.completedStage(Done.done());
           };
