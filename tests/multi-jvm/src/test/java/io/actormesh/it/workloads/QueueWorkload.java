@@ -152,26 +152,25 @@ public final class QueueWorkload extends Workload {
     verdicts.check(
         "A lane keeps its rate",
         () ->
-            assertThat(maxArrivals(limited(FLOODED), Duration.ofSeconds(10)))
-                .isBetween(1, 10 * RATE + 1 + FLOODED_CONCURRENCY));
+            assertThat(busiestPeriod(limited(FLOODED), Duration.ofSeconds(10)))
+                .hasSizeBetween(1, 10 * RATE + 1 + FLOODED_CONCURRENCY));
     verdicts.check(
         "A lane keeps its concurrency limit",
         () -> {
           // A hanging attempt holds its slot until the deadline of 5 s.
-          assertThat(maxArrivals(limited(HANGING), Duration.ofSeconds(2)))
-              .isBetween(1, Services.CONCURRENCY);
+          assertThat(busiestPeriod(limited(HANGING), Duration.ofSeconds(2)))
+              .hasSizeBetween(1, Services.CONCURRENCY);
           assertThat(LANES).allMatch(lane -> receiver.maxInFlight(lane) <= Services.CONCURRENCY);
         });
   }
 
   /**
-   * Returns the arrival times of a lane's requests before the repair. A node that resumes after its
-   * removal may send the attempts that it had claimed, which do not count.
+   * Returns a lane's requests before the repair. A node that resumes after its removal may send the
+   * attempts that it had claimed, which do not count.
    */
-  private List<Long> limited(String lane) {
+  private List<Request> limited(String lane) {
     return receiver.requests(lane).stream()
         .filter(it -> it.millis() < Math.min(repairMillis, run.deployment().lostMillis(it.pid())))
-        .map(Request::millis)
         .toList();
   }
 
@@ -192,16 +191,18 @@ public final class QueueWorkload extends Workload {
     return violations;
   }
 
-  /** Returns the largest number of the ascending times that lie within any period of a length. */
-  static int maxArrivals(List<Long> millis, Duration period) {
-    int max = 0;
-    for (int first = 0, last = 0; last < millis.size(); last++) {
-      while (millis.get(last) - millis.get(first) > period.toMillis()) {
+  /** Returns the longest run of requests that have arrived within a period of the given length. */
+  static List<Request> busiestPeriod(List<Request> requests, Duration period) {
+    List<Request> busiest = List.of();
+    for (int first = 0, last = 0; last < requests.size(); last++) {
+      while (requests.get(last).millis() - requests.get(first).millis() > period.toMillis()) {
         first++;
       }
-      max = Math.max(max, last - first + 1);
+      if (last - first + 1 > busiest.size()) {
+        busiest = requests.subList(first, last + 1);
+      }
     }
-    return max;
+    return busiest;
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that each workload's verifier accepts a correct history, and detects each violation. */
@@ -139,10 +140,14 @@ class WorkloadVerifiersTest {
 
   @Test
   void arrivalsAreCountedInTheBusiestPeriod() {
-    List<Long> millis = List.of(0L, 1_500L, 2_000L, 2_500L, 2_501L);
+    List<Receiver.Request> requests =
+        LongStream.of(0, 1_500, 2_000, 2_500, 2_501)
+            .mapToObj(millis -> new Receiver.Request("quiet", "j", "a", 1, millis, true))
+            .toList();
 
-    assertThat(QueueWorkload.maxArrivals(millis, Duration.ofSeconds(1))).isEqualTo(3);
-    assertThat(QueueWorkload.maxArrivals(List.of(), Duration.ofSeconds(1))).isZero();
+    assertThat(QueueWorkload.busiestPeriod(requests, Duration.ofSeconds(1)))
+        .isEqualTo(requests.subList(1, 4));
+    assertThat(QueueWorkload.busiestPeriod(List.of(), Duration.ofSeconds(1))).isEmpty();
   }
 
   private static Outcome order(String id, String phase, String approver, String... effects) {
