@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -60,10 +61,14 @@ public final class QueueWorkload extends Workload {
 
     private static CompletionStage<?> post(Job job, StepContext run) {
       String pid = Long.toString(ProcessHandle.current().pid());
+      String now = Long.toString(System.currentTimeMillis());
       return run.external("receiver")
           .send(
               "/" + job.path(),
-              request -> request.header(Partner.PID, pid).POST(BodyPublishers.ofString(run.id())));
+              request ->
+                  request
+                      .headers(Partner.PID, pid, Receiver.STARTED, now)
+                      .POST(BodyPublishers.ofString(run.id())));
     }
   }
 
@@ -148,7 +153,7 @@ public final class QueueWorkload extends Workload {
     verdicts.verify(
         "A queue runs each job with one idempotency key",
         () -> violations(List.copyOf(started), receiver.requests()));
-    // Each attempt in flight can reach the receiver after the period in which it has started.
+    // Each attempt in flight can start after the period in which it was claimed.
     verdicts.check(
         "A lane keeps its rate",
         () ->
@@ -165,12 +170,13 @@ public final class QueueWorkload extends Workload {
   }
 
   /**
-   * Returns a lane's requests before the repair. A node that resumes after its removal may send the
-   * attempts that it had claimed, which do not count.
+   * Returns a lane's requests before the repair, in order. A node that resumes after its removal
+   * may send the attempts that it had claimed, which do not count.
    */
   private List<Request> limited(String lane) {
     return receiver.requests(lane).stream()
         .filter(it -> it.millis() < Math.min(repairMillis, run.deployment().lostMillis(it.pid())))
+        .sorted(Comparator.comparingLong(Request::millis))
         .toList();
   }
 
@@ -191,7 +197,7 @@ public final class QueueWorkload extends Workload {
     return violations;
   }
 
-  /** Returns the longest run of requests that have arrived within a period of the given length. */
+  /** Returns the longest run of requests that have started within a period of the given length. */
   static List<Request> busiestPeriod(List<Request> requests, Duration period) {
     List<Request> busiest = List.of();
     for (int first = 0, last = 0; last < requests.size(); last++) {

@@ -22,10 +22,16 @@ final class Receiver implements AutoCloseable {
   static final String FAILING = "failing";
   static final String QUIET = "quiet";
 
+  /** The header with the start of a request's attempt, in milliseconds since the epoch. */
+  static final String STARTED = "Attempt-Started";
+
   /** The time for which a request of the flooded lane stays in flight. */
   private static final long WORK_MILLIS = 20;
 
-  /** A request, with the process ID of its node and its arrival in milliseconds since the epoch. */
+  /**
+   * A request, with the process ID of its node and the time at which its attempt {@link #STARTED}.
+   * The limits of a lane apply to that time, and a busy node can take seconds to send the request.
+   */
   record Request(String path, String job, String key, long pid, long millis, boolean accepted) {}
 
   private final HttpServer server;
@@ -73,7 +79,8 @@ final class Receiver implements AutoCloseable {
     String key = String.valueOf(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
     boolean accepted = repaired || !(path.equals(HANGING) || path.equals(FAILING));
     long pid = Long.parseLong(exchange.getRequestHeaders().getFirst(Partner.PID));
-    requests.add(new Request(path, job, key, pid, System.currentTimeMillis(), accepted));
+    long millis = Long.parseLong(exchange.getRequestHeaders().getFirst(STARTED));
+    requests.add(new Request(path, job, key, pid, millis, accepted));
     if (accepted || path.equals(FAILING)) {
       maxInFlight.merge(path, inFlight.merge(path, 1, Integer::sum), Math::max);
       var unused =
