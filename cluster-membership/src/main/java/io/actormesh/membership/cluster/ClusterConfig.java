@@ -3,7 +3,6 @@ package io.actormesh.membership.cluster;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.membership.MembershipView;
-import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.lease.LeaseTerms;
 import io.actormesh.runtime.time.ControlExecutor;
 import io.actormesh.runtime.time.TicklessScheduler;
@@ -100,7 +99,6 @@ public final class ClusterConfig {
   private void configureCluster(ClusterSettings settings) {
     String cluster = "pekko.cluster.";
     put(cluster + "app-version", settings.version());
-    put(cluster + "roles", LeaseProtocol.ROLES);
     put(cluster + "seed-node-timeout", settings.seedTimeout());
     // Joiner enforces the join timeout instead, and reports which contact points it tried.
     put(cluster + "shutdown-after-unsuccessful-join-seed-nodes", "off");

@@ -25,7 +25,7 @@ record MeshLease(ObjectNode json) {
   record Member(NodeId process, String name, String pod, String uid, Pod.@Nullable Owner owner) {}
 
   /**
-   * The annotation. A node that does not know {@code lease} drops it when it records itself.
+   * The annotation.
    *
    * @param lease the UID of the Lease to which the members were written, or null if it is unknown
    */

@@ -35,12 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaseProtocol {
 
-  /**
-   * The cluster roles that announce this protocol. They are part of the wire format, because a peer
-   * may exchange no heartbeats with a node that lacks them.
-   */
-  public static final List<String> ROLES = List.of("actormesh-lease-2", "actormesh-lease-3");
-
   private static final long IDLE_TICK_MILLIS = 250;
   private static final long ALERT_TICK_MILLIS = 100;
 

@@ -55,7 +55,7 @@ class StartupTest {
   }
 
   private static Member member(NodeId id, MemberStatus status, boolean reachable) {
-    return new Member(id, status, reachable, Instant.EPOCH, "1", Set.copyOf(LeaseProtocol.ROLES));
+    return new Member(id, status, reachable, Instant.EPOCH, "1", Set.of());
   }
 
   private final class SilentPeers implements LeaseEnvironment {

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.typesafe.config.ConfigFactory;
 import io.actormesh.runtime.call.Baggage;
 import io.actormesh.runtime.call.CallContext;
 import io.actormesh.runtime.call.Priority;
@@ -45,10 +44,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the protections that an application gets without configuring them. Node 0 also has the
- * removed setting {@code edition = 2027.1}, which must have no effect.
- */
+/** Tests the protections that an application gets without configuring them. */
 @Tag("extended")
 class DefaultsTest {
 
@@ -120,8 +116,7 @@ class DefaultsTest {
                     .on(Where.class, Where::replyTo, (where, bound) -> index)
                     .build());
     if (index == 0) {
-      node.config(ConfigFactory.parseString("actormesh.edition = 2027.1"))
-          .hostWith(FRONT, clients -> actor(deferring(clients.client(BACKEND))))
+      node.hostWith(FRONT, clients -> actor(deferring(clients.client(BACKEND))))
           .host(COUNTER, DefaultsTest::counter)
           .host(BACKEND, () -> actor(DefaultsTest::recordUser))
           .host(
@@ -243,21 +238,10 @@ class DefaultsTest {
   }
 
   @Test
-  void acceptedEditionIsNoDifferenceBetweenNodes() throws IOException {
-    JsonNode check = check(mesh.node(0));
-
-    assertThat(check.findValuesAsText("code")).doesNotContain("CHECK-CONFIGURATION");
-    assertThat(check.toString()).doesNotContain("edition");
-  }
-
-  @Test
-  void nodeWithAnotherEditionDoesNotStartAndNamesTheUpgradeStep() {
+  void nodeWithAnEditionDoesNotStartAndAsksToRemoveIt() {
     assertThatThrownBy(
-            () -> MeshCluster.builder().nodes(1).config("actormesh.edition = 2027").start())
-        .hasMessageContainingAll(
-            "actormesh.edition",
-            "has been removed",
-            "Select edition 2027.1 on the running release");
+            () -> MeshCluster.builder().nodes(1).config("actormesh.edition = 2027.1").start())
+        .hasMessageContainingAll("actormesh.edition", "unknown key", "Remove it");
   }
 
   @Tag("full")

@@ -113,13 +113,6 @@ class MultiClusterStreamsTest {
   }
 
   @Test
-  void healthResponseAnnouncesStreamingCalls() throws Exception {
-    var response = clusters.requestWest("east", ClusterProtocol.HEALTH_PATH, null);
-
-    assertThat(response.headers().firstValue("mesh-cluster-streams")).isPresent();
-  }
-
-  @Test
   void everyKindOfStreamFailsOverWithBothCodecs() throws Exception {
     List<String> lines = List.of("Grüße", "", "x".repeat(900_000), "y".repeat(600_000), "end");
     for (String codec : List.of("cbor", "kryo")) {

@@ -54,11 +54,19 @@ final class FailuresCommand implements Callable<Integer> {
     AdminRequest request =
         AdminRequest.get("failures").with("service", service).with("trace", trace);
     ObjectNode response = context.newClient().execute(request).body().deepCopy();
-    // An older node ignores the parameters.
-    for (String list : List.of("counts", "failures")) {
-      ArrayNode matching = response.arrayNode();
-      response.path(list).forEach(each -> addIfMatches(each, matching));
-      response.set(list, matching);
+    if (!trace.isEmpty()) {
+      // The counts belong to no trace.
+      response.putArray("counts");
+    } else if (!includeRejected) {
+      for (String list : List.of("counts", "failures")) {
+        ArrayNode shown = response.arrayNode();
+        for (JsonNode each : response.path(list)) {
+          if (!each.path("code").asText().equals(REJECTED)) {
+            shown.add(each);
+          }
+        }
+        response.set(list, shown);
+      }
     }
     context.show(response, this::print);
     return ExitStatus.SUCCESS.code();
@@ -94,18 +102,7 @@ final class FailuresCommand implements Callable<Integer> {
       fixes.putIfAbsent(failure.path("code").asText(), failure.path("fix").asText());
     }
     fixes.forEach((code, fix) -> context.println("→ " + code + ": " + fix));
-    TextFormats.list(response.path("warnings")).forEach(warning -> context.println("! " + warning));
     context.printMissingNodes(response);
-  }
-
-  private void addIfMatches(JsonNode failure, ArrayNode matching) {
-    boolean outcomeMatches =
-        includeRejected || !trace.isEmpty() || !failure.path("code").asText().equals(REJECTED);
-    if (outcomeMatches
-        && (service.isEmpty() || service.equals(failure.path("service").asText()))
-        && (trace.isEmpty() || trace.equals(failure.path("traceId").asText()))) {
-      matching.add(failure);
-    }
   }
 
   private void printRecord(JsonNode failure) {

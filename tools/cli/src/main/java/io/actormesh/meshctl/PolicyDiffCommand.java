@@ -76,8 +76,7 @@ final class PolicyDiffCommand implements Callable<Integer> {
     }
     TextFormats.list(response.path("warnings")).forEach(warning -> context.println("! " + warning));
     context.printUnvalidatedNodes(response);
-    // Nodes of earlier releases do not report the revision.
-    if (!table.isEmpty() && response.has("revision")) {
+    if (!table.isEmpty()) {
       context.println("");
       context.println(
           "To apply exactly these changes, use --if-revision " + response.path("revision") + ".");

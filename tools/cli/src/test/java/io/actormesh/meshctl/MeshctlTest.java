@@ -55,7 +55,7 @@ class MeshctlTest {
         "GET /mesh/v1/failures",
         200,
         """
-        {"periodSeconds":900,"warnings":["Node c is older."],
+        {"periodSeconds":900,
          "counts":[{"service":"b","code":"MESH-DEADLINE","count":25,"total":40,"millisAgo":4000},
                    {"service":"b","code":"MESH-REJECTED","count":1,"total":1,"millisAgo":5000}],
          "failures":[\
@@ -72,8 +72,7 @@ class MeshctlTest {
             b        MESH-DEADLINE           25                40  4 s ago
 
             """)
-        .containsOnlyOnce("in phase queued")
-        .contains("! Node c is older.");
+        .containsOnlyOnce("in phase queued");
   }
 
   @Test
@@ -360,7 +359,7 @@ class MeshctlTest {
         "PUT /mesh/v1/policies/greeter?dryRun=true",
         200,
         """
-        {"problems":[],"warnings":[],"missing":{},"differences":[{"service":"greeter","key":"routes",
+        {"problems":[],"warnings":[],"missing":{},"revision":4,"differences":[{"service":"greeter","key":"routes",
           "now":[],"then":[{"split":{"version:2":1}}],"nodes":["a"]}]}\
         """);
     assertThat(node.meshctl("policies", "diff", "greeter", "-s", "routes = []").out())
@@ -368,6 +367,8 @@ class MeshctlTest {
             """
             SERVICE  SETTING  CURRENT  PROPOSED                     NODES
             greeter  routes   []       [{"split":{"version:2":1}}]  all
+
+            To apply exactly these changes, use --if-revision 4.
             """);
   }
 
@@ -528,10 +529,7 @@ class MeshctlTest {
         {"failures":[
           {"node":"a","millisAgo":4200,"caller":"cart","service":"stock","operation":"reserve","code":"MESH-OVERLOADED",
            "message":"b/0 has a full queue.","fix":"Retry later.","elapsedMicros":1234,"traceId":"0af7",
-           "attempts":["b/0: rejected after 1 ms"],"candidates":["c/0: draining"],"alike":3},
-          {"node":"a","millisAgo":9000,"caller":"cart","service":"price","operation":"of","code":"MESH-DEADLINE",
-           "message":"No reply in 2 s.","fix":"See the phase.","elapsedMicros":2000000,"traceId":"",
-           "attempts":[],"candidates":[],"alike":0}],
+           "attempts":["b/0: rejected after 1 ms"],"candidates":["c/0: draining"],"alike":3}],
          "missing":["d"]}\
         """);
 
@@ -548,11 +546,10 @@ class MeshctlTest {
 
             Results are incomplete: no response from d.
             """);
-    node.on("GET /mesh/v1/failures?trace=1", 200, "{\"failures\":[{\"traceId\":\"2\"}]}");
+    node.on("GET /mesh/v1/failures?trace=1", 200, "{\"counts\":[{\"count\":2}],\"failures\":[]}");
     assertThat(node.meshctl("failures", "--trace", "1").out()).startsWith("No recent failed calls");
     assertThat(node.meshctl("failures", "--service", "stock", "-o", "json").out())
-        .contains("MESH-OVERLOADED")
-        .doesNotContain("MESH-DEADLINE");
+        .contains("MESH-OVERLOADED");
   }
 
   @Test

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 
 /** Builds the response bodies of the routes under {@code /mesh/v1/consumers}. */
@@ -37,7 +36,7 @@ final class ConsumerJson {
     List<String> warnings = new ArrayList<>();
     for (Registered each : all) {
       ConsumerStatus status = each.status();
-      Duration age = Duration.between(Objects.requireNonNullElse(status.countedAt(), now), now);
+      Duration age = Duration.between(status.countedAt(), now);
       List<String> faults = new ArrayList<>();
       if (status.lowerBounds()) {
         faults.add("lower bounds");

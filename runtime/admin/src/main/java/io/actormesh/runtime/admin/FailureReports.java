@@ -1,6 +1,5 @@
 package io.actormesh.runtime.admin;
 
-import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.actormesh.membership.registry.ControlMessage;
@@ -17,7 +16,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Collects recently failed calls from all nodes. Each node reports its failures through an actor
@@ -35,16 +33,12 @@ public final class FailureReports {
   private final Supplier<List<PeerNode>> peers;
   private final PeerActors<Ask> nodes;
 
-  /**
-   * A request for one part; see {@link LocalFailures#report}. An older node sends only {@code
-   * replyTo}.
-   */
-  record Ask(ActorRef<Report> replyTo, @Nullable FailureFilter filter, @Nullable String after)
+  /** A request for one part; see {@link LocalFailures#report}. */
+  record Ask(ActorRef<Report> replyTo, FailureFilter filter, String after)
       implements ControlMessage {}
 
-  /** One part of a node's failures. An older node ignores the filter and sends no counts. */
-  record Report(List<FailureReport> failures, @Nullable List<Sum> counts)
-      implements ControlMessage {}
+  /** One part of a node's failures. */
+  record Report(List<FailureReport> failures, List<Sum> counts) implements ControlMessage {}
 
   private FailureReports(
       ActorSystem<?> system, LocalFailures local, Supplier<List<PeerNode>> peers) {
@@ -68,8 +62,7 @@ public final class FailureReports {
   private static Behavior<Ask> behavior(LocalFailures local) {
     return Behaviors.receiveMessage(
         ask -> {
-          FailureFilter filter = requireNonNullElse(ask.filter(), FailureFilter.ALL);
-          ask.replyTo().tell(local.report(filter, requireNonNullElse(ask.after(), "")));
+          ask.replyTo().tell(local.report(ask.filter(), ask.after()));
           return Behaviors.same();
         });
   }
@@ -77,7 +70,7 @@ public final class FailureReports {
   /** Collects the failures of all nodes that respond in time. */
   public CompletionStage<RecentFailuresPage> collect(FailureFilter filter) {
     CompletionStage<RecentFailuresPage> all =
-        read(local.node(), filter, after -> completedStage(local.report(filter, after)), "");
+        read(after -> completedStage(local.report(filter, after)), "");
     for (PeerNode peer : peers.get()) {
       all = all.thenCombine(ask(peer, filter), RecentFailuresPage::plus);
     }
@@ -85,44 +78,27 @@ public final class FailureReports {
   }
 
   private CompletionStage<RecentFailuresPage> ask(PeerNode peer, FailureFilter filter) {
-    RecentFailuresPage missing =
-        RecentFailuresPage.of(List.of(), List.of(), List.of(peer.name()), List.of());
+    RecentFailuresPage missing = RecentFailuresPage.of(List.of(), List.of(), List.of(peer.name()));
     if (!peer.reachable()) {
       return completedStage(missing);
     }
     PeerActor<Ask> actor = nodes.at(peer.address());
-    return read(
-            peer.name(),
-            filter,
-            after -> actor.ask(replyTo -> new Ask(replyTo, filter, after), TIMEOUT),
-            "")
+    return read(after -> actor.ask(replyTo -> new Ask(replyTo, filter, after), TIMEOUT), "")
         .exceptionally(failure -> missing);
   }
 
   /** Reads the parts of one node that follow the given key. */
   static CompletionStage<RecentFailuresPage> read(
-      String node,
-      FailureFilter filter,
-      Function<String, CompletionStage<Report>> parts,
-      String after) {
+      Function<String, CompletionStage<Report>> parts, String after) {
     return parts
         .apply(after)
         .thenCompose(
             report -> {
               List<Sum> counts = report.counts();
-              if (counts == null) {
-                return completedStage(
-                    RecentFailuresPage.ofUncounted(
-                        node,
-                        report.failures().stream()
-                            .filter(each -> filter.matches(each.service(), each.traceId()))
-                            .toList()));
-              }
-              var part = RecentFailuresPage.of(counts, report.failures(), List.of(), List.of());
+              var part = RecentFailuresPage.of(counts, report.failures(), List.of());
               return counts.size() < LocalFailures.MAX_COUNTS
                   ? completedStage(part)
-                  : read(node, filter, parts, counts.get(counts.size() - 1).key())
-                      .thenApply(part::plus);
+                  : read(parts, counts.get(counts.size() - 1).key()).thenApply(part::plus);
             });
   }
 }

@@ -2,7 +2,6 @@ package io.actormesh.runtime.admin;
 
 import io.actormesh.runtime.telemetry.FailedCalls;
 import io.actormesh.runtime.telemetry.FailedCalls.Sum;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -16,48 +15,27 @@ import java.util.stream.Stream;
  * @param counts the exact numbers of failures by service and code, most recent first
  * @param failures a sample of the failed calls, most recent first
  * @param missing the nodes whose failures are not included
- * @param warnings other reasons for which the counts are too low
  */
 public record RecentFailuresPage(
-    long periodSeconds,
-    List<Sum> counts,
-    List<FailureReport> failures,
-    List<String> missing,
-    List<String> warnings) {
+    long periodSeconds, List<Sum> counts, List<FailureReport> failures, List<String> missing) {
 
   /** Creates a page with one count per service and code, and with its lists in order. */
   static RecentFailuresPage of(
-      List<Sum> counts, List<FailureReport> failures, List<String> missing, List<String> warnings) {
+      List<Sum> counts, List<FailureReport> failures, List<String> missing) {
     Map<String, Sum> sums = new TreeMap<>();
     counts.forEach(sum -> sums.merge(sum.key(), sum, Sum::plus));
     return new RecentFailuresPage(
         FailedCalls.PERIOD.toSeconds(),
         sums.values().stream().sorted(Comparator.comparingLong(Sum::millisAgo)).toList(),
         failures.stream().sorted(Comparator.comparingLong(FailureReport::millisAgo)).toList(),
-        missing,
-        warnings);
-  }
-
-  /** Returns the page of an older node, which has no counts, so each of its records counts once. */
-  static RecentFailuresPage ofUncounted(String node, List<FailureReport> failures) {
-    List<Sum> counts = new ArrayList<>();
-    for (FailureReport each : failures) {
-      int recent = each.millisAgo() < FailedCalls.PERIOD.toMillis() ? 1 : 0;
-      counts.add(new Sum(each.service(), each.code(), recent, 1, each.millisAgo()));
-    }
-    String warning =
-        "The counts include only a sample of the failures of node "
-            + node
-            + ", which runs an older release.";
-    return of(counts, failures, List.of(), failures.isEmpty() ? List.of() : List.of(warning));
+        missing);
   }
 
   RecentFailuresPage plus(RecentFailuresPage other) {
     return of(
         concat(counts, other.counts),
         concat(failures, other.failures),
-        concat(missing, other.missing),
-        concat(warnings, other.warnings));
+        concat(missing, other.missing));
   }
 
   private static <T> List<T> concat(List<T> first, List<T> second) {
@@ -65,7 +43,6 @@ public record RecentFailuresPage(
   }
 
   RecentFailuresPage withoutData() {
-    return of(
-        counts, failures.stream().map(FailureReport::withoutData).toList(), missing, warnings);
+    return of(counts, failures.stream().map(FailureReport::withoutData).toList(), missing);
   }
 }

@@ -2247,11 +2247,7 @@ components:
           type: array
           items: {type: string}
           description: The nodes whose data is not included because they did not respond within 2 s.
-        warnings:
-          type: array
-          items: {type: string}
-          description: Other reasons for which the counts are too low.
-      required: [periodSeconds, counts, failures, missing, warnings]
+      required: [periodSeconds, counts, failures, missing]
     Check:
       type: object
       properties:

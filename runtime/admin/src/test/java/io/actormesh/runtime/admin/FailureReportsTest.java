@@ -9,7 +9,6 @@ import io.actormesh.runtime.telemetry.CallMetrics;
 import io.actormesh.runtime.telemetry.FailedCalls;
 import io.actormesh.runtime.telemetry.FailedCalls.Sum;
 import io.actormesh.runtime.telemetry.TelemetrySettings;
-import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -30,21 +29,8 @@ class FailureReportsTest {
         .containsExactly(new Sum("s999", "MESH-DEADLINE", 1, 1, 0));
   }
 
-  @Test
-  void olderNodeContributesItsRecordsWithAWarning() {
-    List<FailureReport> records =
-        new FakeHistory().failures(FailureFilter.ALL).toCompletableFuture().join().failures();
-
-    RecentFailuresPage page = read(after -> new Report(records, null));
-
-    assertThat(page.failures()).isEqualTo(records);
-    assertThat(page.counts()).containsExactly(new Sum("stock", "MESH-ENDPOINT-LOST", 1, 1, 2000));
-    assertThat(page.warnings()).singleElement().asString().contains("node a", "older release");
-  }
-
   private static RecentFailuresPage read(Function<String, Report> parts) {
-    return FailureReports.read(
-            "a", FailureFilter.ALL, after -> completedStage(parts.apply(after)), "")
+    return FailureReports.read(after -> completedStage(parts.apply(after)), "")
         .toCompletableFuture()
         .join();
   }

@@ -55,7 +55,7 @@ record FakeConsumers(Map<String, String> missing) implements ConsumerAdmin {
             false,
             new WorkflowIndex.Counts(2, 0, 1, 0),
             null,
-            null,
+            Instant.EPOCH,
             false);
     return completedStage(
         new Listing(

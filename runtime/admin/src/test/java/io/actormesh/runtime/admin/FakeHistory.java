@@ -52,8 +52,7 @@ final class FakeHistory implements MeshHistory {
         RecentFailuresPage.of(
             List.of(new Sum("stock", "MESH-ENDPOINT-LOST", 8, 9, 2000)),
             List.of(FailureReport.of("n1", call, 3_000_000_000L)),
-            List.of("n3"),
-            List.of()));
+            List.of("n3")));
   }
 
   @Override

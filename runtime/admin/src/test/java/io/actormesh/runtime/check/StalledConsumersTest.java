@@ -124,7 +124,7 @@ class StalledConsumersTest {
             false,
             new WorkflowIndex.Counts(7, 0, stuck, 0),
             null,
-            null,
+            NOW,
             false);
     return new MeshSnapshot("a", NOW, List.of(), List.of(), List.of())
         .withConsumers(new Listing(List.of(new Registered(steps, "a:7355")), Map.of()));
@@ -144,7 +144,7 @@ class StalledConsumersTest {
             false,
             null,
             null,
-            null,
+            NOW,
             false);
     return check(new Listing(List.of(new Registered(consumer, "a:7355")), Map.of()));
   }

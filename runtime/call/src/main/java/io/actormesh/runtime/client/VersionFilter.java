@@ -94,7 +94,7 @@ public final class VersionFilter {
   /** Returns whether the call must not be sent to the endpoint. */
   boolean excludes(Endpoint endpoint) {
     if (endpoint.isRemoteCluster()) {
-      // Another cluster may lack the value too, and an earlier release there would drop it.
+      // Another cluster may lack the value too, and the registry does not have its schema.
       return protectsStream || problem != null;
     }
     RequestGaps gaps = formats.gaps(endpoint);

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.actormesh.runtime.codec.wire.Codecs;
 import io.actormesh.runtime.codec.wire.IncomingValues;
 import io.actormesh.runtime.codec.wire.OutgoingValues;
@@ -212,19 +211,6 @@ class UnknownValuesTest {
     assertThat(IncomingValues.of(schema, BEFORE.schema(), "cbor")).isNotNull();
     assertThat(IncomingValues.of(marked, BEFORE.schema(), "cbor")).isNull();
     assertThat(SchemaCompatibility.findIncompatibility(BEFORE.schema(), marked)).isEmpty();
-  }
-
-  sealed interface Named {
-    record Pay(@JsonProperty("sum") long cents) implements Named {}
-  }
-
-  @Test
-  void aliasInTheSchemaOfAnEarlierReleaseBelongsToItsOnlyCandidate() {
-    ServiceContract<Named> named = ServiceContract.of("bank", Named.class);
-    String earlier = "pay one-way #0{amount:long,sum:renamed[long],}";
-
-    assertThat(byCaller(named, new Named.Pay(5), earlier)).isEmpty();
-    assertThat(RequestGaps.between(earlier, named.schema())).isEqualTo(RequestGaps.NONE);
   }
 
   private static After.Order order(After.Method method) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If a caller finds the host's schema in the registry, it checks its requests for such parts
  * itself, because only the caller knows the default values of its fields. It then marks the schema
  * that it announces as checked. The host checks the requests of all other callers, which belong to
- * other clusters or run earlier releases.
+ * other clusters.
  *
  * @param message the gap in the message, or null
  * @param elements the gap in the elements of the request stream, or null
@@ -26,7 +26,7 @@ public record RequestGaps(@Nullable SchemaGap message, @Nullable SchemaGap eleme
 
   private static final String MESSAGE_START = " #0{";
 
-  /** A field that no type can have, and that earlier releases therefore ignore. */
+  /** The mark of a checked schema, in the form of a field that no type can have. */
   private static final String CHECKED_START = MESSAGE_START + "!checked:nothing,";
 
   /**

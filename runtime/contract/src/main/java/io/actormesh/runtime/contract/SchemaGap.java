@@ -128,11 +128,9 @@ public final class SchemaGap {
       return receiver.parts().get(name);
     }
     for (String candidate : type.parts().keySet()) {
-      String target = receiver.fieldNamed(candidate, type);
+      String target = receiver.fieldNamed(candidate);
       // If the sender has the target too, these are different fields.
-      if (target != null
-          && !type.hasField(target)
-          && name.equals(type.fieldNamed(candidate, receiver))) {
+      if (target != null && !type.hasField(target) && name.equals(type.fieldNamed(candidate))) {
         return receiver.parts().get(target);
       }
     }

@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jetbrains.annotations.ApiStatus;
@@ -76,26 +75,9 @@ public final class SchemaNode {
     return part != null && !part.isAlias();
   }
 
-  /**
-   * Returns the field that a name or an alias denotes, or null. The schemas of earlier releases do
-   * not state the field of an alias. It is then the only field of its kind that the other version
-   * lacks.
-   */
-  @Nullable String fieldNamed(String name, SchemaNode otherVersion) {
-    SchemaNode part = parts.get(name);
-    if (part == null || !part.isAlias()) {
-      return part == null ? null : name;
-    }
-    if (fieldsByAlias.containsKey(name)) {
-      return fieldsByAlias.get(name);
-    }
-    List<String> candidates =
-        parts.entrySet().stream()
-            .filter(each -> !each.getValue().isAlias() && !otherVersion.hasField(each.getKey()))
-            .filter(each -> each.getValue().fieldType().kind.equals(part.fieldType().kind))
-            .map(Map.Entry::getKey)
-            .toList();
-    return candidates.size() == 1 ? candidates.get(0) : null;
+  /** Returns the field that a name or an alias denotes, or null. */
+  @Nullable String fieldNamed(String name) {
+    return hasField(name) ? name : fieldsByAlias.get(name);
   }
 
   /** Returns the names that an enum accepts. */

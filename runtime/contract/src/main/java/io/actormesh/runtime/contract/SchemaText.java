@@ -27,7 +27,7 @@ final class SchemaText {
 
   /**
    * The prefix of a droppable field's name. Such a declaration has the form of a field that no type
-   * can have, so that earlier releases ignore it.
+   * can have.
    */
   static final String DROPPABLE = "-";
 

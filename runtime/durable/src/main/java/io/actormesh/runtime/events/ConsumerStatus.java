@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param instances the numbers of instances if the consumer runs the steps of a workflow, and
  *     otherwise null
  * @param lanes the totals of the consumer's lanes, or null if it has none
- * @param countedAt the time of the counts, which may be cached, or null if an older node replied
+ * @param countedAt the time of the counts, which may be cached
  * @param lowerBounds whether counting stopped before the end of the backlog
  * @hidden
  */
@@ -37,7 +37,7 @@ public record ConsumerStatus(
     boolean paused,
     WorkflowIndex.@Nullable Counts instances,
     LaneStore.@Nullable Totals lanes,
-    @Nullable Instant countedAt,
+    Instant countedAt,
     boolean lowerBounds) {
 
   /** Returns the age of the oldest pending event, or zero if there is none. */

@@ -99,7 +99,7 @@ public record InstanceViews(WorkflowPlan plan) {
   }
 
   /** Returns the JSON text of a state, or a JSON string with a notice if it is too long. */
-  public static String shortened(String json) {
+  private static String shortened(String json) {
     return json.length() <= MAX_STATE_CHARS
         ? json
         : ("\"The state has " + json.length() + " characters (maximum: " + MAX_STATE_CHARS + ").")

@@ -1,6 +1,5 @@
 package io.actormesh.runtime.workflow;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.actormesh.runtime.contract.BoundedReply;
 import io.actormesh.runtime.contract.OperationBuilder;
 import io.actormesh.runtime.contract.OperationVariant;
@@ -123,10 +122,8 @@ public final class WorkflowProtocol {
   /**
    * Requests an instance for an operator.
    *
-   * @param brief whether to omit the state, the history and all tasks after the current one. A node
-   *     that stores format 1 ignores it
+   * @param brief whether to omit the state, the history and all tasks after the current one
    */
-  @JsonIgnoreProperties(value = "brief", allowGetters = true, allowSetters = true)
   public record Inspect(String id, boolean brief, ActorRef<Optional<Inspection>> replyTo)
       implements Command {}
 

@@ -51,7 +51,7 @@ public record ClusterCall(
   private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
   private static final int MAX_ATTEMPT = 1 << 16;
 
-  /** The mode of a confirmed call. An older release reads any value but 0 as one-way. */
+  /** The mode of a confirmed call. */
   private static final int CONFIRMED = 2;
 
   /** An invalid request ID, which the receiver reads as absent. */

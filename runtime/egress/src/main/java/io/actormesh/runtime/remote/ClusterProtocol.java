@@ -9,12 +9,6 @@ public final class ClusterProtocol {
   /** The path of a call with streams, whose request and response consist of frames. */
   public static final String STREAM_PATH = "/.actormesh/v1/stream";
 
-  /**
-   * The header of a health response that announces streaming calls. A caller may send none without
-   * it.
-   */
-  public static final String STREAMS_HEADER = "mesh-cluster-streams";
-
   /** The path that returns the {@link ExportState} of each exported service. */
   public static final String HEALTH_PATH = "/.actormesh/v1/health";
 

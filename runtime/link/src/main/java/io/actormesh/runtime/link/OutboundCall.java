@@ -169,8 +169,8 @@ public abstract class OutboundCall extends OutboundSlot implements Claimant {
 
   /**
    * Called when the actor has received an {@linkplain CallValues#ordered ordered} request, or when
-   * the request has been written to a node that cannot report this. The link may omit this callback
-   * if the call completes first.
+   * the request has been written to another cluster, which cannot report this. The link may omit
+   * this callback if the call completes first.
    */
   protected void onDelivered() {}
 

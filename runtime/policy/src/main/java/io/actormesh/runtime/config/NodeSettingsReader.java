@@ -39,9 +39,7 @@ final class NodeSettingsReader {
   /**
    * Reads the settings and validates all other keys under {@code actormesh}, except for policies.
    */
-  static LoadedSettings read(Config given, Map<String, String> environment, Findings findings) {
-    Config config = SettingsMigration.apply(given, findings);
-
+  static LoadedSettings read(Config config, Map<String, String> environment, Findings findings) {
     Config resolved = ClusterProfile.resolved(config);
     Config merged =
         ConsulTags.withLabels(

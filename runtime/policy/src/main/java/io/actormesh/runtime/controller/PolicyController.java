@@ -8,7 +8,6 @@ import io.actormesh.membership.pekko.PekkoDefaults;
 import io.actormesh.membership.registry.PeerActors;
 import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
-import io.actormesh.runtime.config.SettingsMigration;
 import io.actormesh.runtime.policy.ConfiguredPolicies;
 import io.actormesh.runtime.time.Timers;
 import java.nio.file.Path;
@@ -248,7 +247,7 @@ public final class PolicyController implements MeshPolicies {
     }
     // The nodes validate the change as a stored policy, whose removed values they would replace.
     Findings removed = new Findings();
-    var unused = SettingsMigration.applyToPolicy(change.name(), settings, removed);
+    var unused = RemovedValues.replace(change.name(), settings, removed);
     if (!removed.errors().isEmpty()) {
       return invalid(removed.errors().stream().map(Finding::toString).toList());
     }

@@ -16,7 +16,6 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import io.actormesh.runtime.config.Findings;
-import io.actormesh.runtime.config.SettingsMigration;
 import io.actormesh.runtime.config.UnitFormat;
 import java.io.File;
 import java.net.URL;
@@ -49,7 +48,7 @@ final class PolicyText {
 
   /** Parses the settings of a revision, and adds a finding for each value that it replaces. */
   static Config of(String name, PolicyRevision revision, Findings replaced) {
-    return SettingsMigration.applyToPolicy(
+    return RemovedValues.replace(
         name,
         parse(revision.text(), "policy " + name + ", revision " + revision.revision()),
         replaced);

@@ -6,7 +6,6 @@ import io.actormesh.runtime.config.Finding;
 import io.actormesh.runtime.config.Findings;
 import io.actormesh.runtime.config.NearestKey;
 import io.actormesh.runtime.config.RemoteClusterSettings;
-import io.actormesh.runtime.config.SettingsMigration;
 import io.actormesh.runtime.config.StrictConfig;
 import io.actormesh.runtime.policy.EffectivePolicy.Level;
 import java.util.ArrayList;
@@ -43,8 +42,7 @@ final class PolicyConfig {
     this.groups = groups;
   }
 
-  static PolicyConfig read(Config given, Findings findings) {
-    Config config = SettingsMigration.apply(given, findings);
+  static PolicyConfig read(Config config, Findings findings) {
     StrictConfig root = StrictConfig.of(config, "actormesh.services", findings);
     Groups groups = TrafficGroups.read(config, findings);
     StrictConfig section = root.section(DEFAULT);

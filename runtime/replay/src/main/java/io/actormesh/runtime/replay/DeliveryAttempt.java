@@ -16,7 +16,6 @@ package io.actormesh.runtime.replay;
  * @param legacy whether the event is stored without an origin
  * @param isRequest whether the attempt comes from {@link #ofRequest}, so that a client receives its
  *     failures
- * @param converted whether the sender knows the retry state only as {@link RetryMarks}
  */
 public record DeliveryAttempt(
     long token,
@@ -26,21 +25,7 @@ public record DeliveryAttempt(
     long tenure,
     boolean mayHaveLostRecords,
     boolean legacy,
-    boolean isRequest,
-    boolean converted) {
-
-  /** Creates an attempt that has not been converted. */
-  public DeliveryAttempt(
-      long token,
-      int failures,
-      String lastError,
-      RetryState retry,
-      long tenure,
-      boolean mayHaveLostRecords,
-      boolean legacy,
-      boolean isRequest) {
-    this(token, failures, lastError, retry, tenure, mayHaveLostRecords, legacy, isRequest, false);
-  }
+    boolean isRequest) {
 
   /** Returns an attempt without recorded failures and without a tenure. */
   public static DeliveryAttempt first(long token) {

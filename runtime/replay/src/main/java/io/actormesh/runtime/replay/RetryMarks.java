@@ -7,23 +7,17 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts between a {@link RetryState} and format 1 of the retry state, which consists of marks in
- * the text of an error. Rows that were stored in that format have them, and nodes that know only
- * that format send and expect them. No other class knows the marks.
+ * Reads format 1 of the {@link RetryState}, which consists of marks in the text of a stored error.
+ * The mark of a refused reuse also carries that refusal in the failure of a nested call. No other
+ * class knows the marks.
  */
 public final class RetryMarks {
   /** The time of the next attempt, in epoch milliseconds, that requests a reevaluation. */
   public static final long REEVALUATE_MILLIS = 1;
 
-  /** The error of an attempt without failures that is a request. */
-  private static final String REQUEST = "request";
-
-  private static final int MAX_DESCRIPTION_LENGTH = 800;
-  private static final int MAX_REUSES = 5;
   private static final HexFormat HEX = HexFormat.of();
 
   private static final Pattern PREFIX =
@@ -113,66 +107,10 @@ public final class RetryMarks {
     return text;
   }
 
-  /** Returns a description with the marks of the given requests, in at most 1,000 characters. */
-  public static String withReuses(String description, List<RefusedReuse> reuses) {
-    return reuses.isEmpty() ? description : shorten(description) + marksOf(reuses);
-  }
-
-  /**
-   * Returns a description with the marks that the handler of a subscription, a service and an
-   * entity read, in at most 1,000 characters.
-   */
-  public static String errorOf(String description, RetryState state) {
-    FailedCall call = state.call();
-    return shorten(descriptionOf(description))
-        + marksOf(state.reuses())
-        + (call == null
-            ? ""
-            : " ["
-                + (call.caused() ? "caused by" : "after")
-                + " call "
-                + HEX.toHexDigits(call.id())
-                + "]");
-  }
-
-  /** Returns the last error that represents an attempt in a frame. */
-  public static String errorOf(DeliveryAttempt attempt) {
-    if (attempt.failures() == 0) {
-      return attempt.isRequest() ? REQUEST : "";
-    }
-    return errorOf(attempt.lastError(), attempt.retry());
-  }
-
-  /** Returns the attempt of a frame that has no retry state. */
-  public static DeliveryAttempt attemptOf(
-      long token, int failures, String error, boolean forced, boolean legacy) {
-    RetryState state = failures == 0 ? RetryState.INITIAL : stateOf(error);
-    return new DeliveryAttempt(
-        token,
-        failures,
-        failures == 0 ? "" : descriptionOf(error),
-        forced ? state.reevaluated() : state,
-        RetryState.NO_TENURE,
-        false,
-        legacy,
-        failures == 0 && error.equals(REQUEST),
-        true);
-  }
-
-  private static String shorten(String description) {
-    return description.substring(0, Math.min(description.length(), MAX_DESCRIPTION_LENGTH));
-  }
-
-  private static String marksOf(List<RefusedReuse> reuses) {
-    return reuses.stream()
-        .limit(MAX_REUSES)
-        .map(
-            each ->
-                " [reused/1 "
-                    + HEX.toHexDigits(each.step())
-                    + " "
-                    + HEX.toHexDigits(each.request())
-                    + "]")
-        .collect(Collectors.joining());
+  /** Returns a description with the mark of a refused request. */
+  static String withReuse(String description, RefusedReuse reuse) {
+    return description
+        + (" [reused/1 " + HEX.toHexDigits(reuse.step()))
+        + (" " + HEX.toHexDigits(reuse.request()) + "]");
   }
 }

@@ -70,7 +70,7 @@ public final class ReusedNames {
         || earlier.contains(RetryMarks.unversioned(name, step, content))) {
       scope.retry().addReuses(List.of(own));
       // The refusal of a service reaches the handler's node only as the message of a failure.
-      return Optional.of(scope.parent() == null ? text : RetryMarks.withReuses(text, List.of(own)));
+      return Optional.of(scope.parent() == null ? text : RetryMarks.withReuse(text, own));
     }
     // If an equal request were recorded, a redelivery would refuse the first call too.
     return refused ? Optional.of(text) : Optional.empty();

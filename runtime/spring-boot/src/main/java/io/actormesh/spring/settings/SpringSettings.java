@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import io.actormesh.runtime.config.ConfigEncoding;
-import io.actormesh.runtime.config.SettingsMigration;
 import io.actormesh.runtime.config.SpringFiles;
 import io.actormesh.runtime.contract.ServiceContract;
 import java.util.List;
@@ -36,10 +35,9 @@ public final class SpringSettings {
   /** Creates a converter that knows the names of the given services and their operations. */
   public SpringSettings(ConfigurableEnvironment environment, List<ServiceContract<?>> contracts) {
     this.environment = environment;
-    // A variable without a known key is ignored, but a removed setting may have to stop the start.
     this.names =
         new RelaxedNames(
-            reference.withFallback(SettingsMigration.removedSettings()),
+            reference,
             sources().flatMap(source -> Stream.of(source.getPropertyNames())),
             contracts);
   }

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
@@ -63,41 +62,12 @@ class SpringSettingsTest {
     return new SpringSettings(environment, List.of(LEDGER)).load(false);
   }
 
-  private static List<Config> editionInEverySource(String edition) throws IOException {
-    return List.of(
-        yaml("actormesh.edition: " + edition),
-        yaml("actormesh.edition: '" + edition + "'"),
-        load(new MapPropertySource("properties", Map.of("actormesh.edition", edition))),
-        load(
-            new SystemEnvironmentPropertySource(
-                "variables", Map.of("ACTORMESH_EDITION", edition))));
-  }
-
   @Test
-  void removedEditionIsAcceptedWithoutEffect() throws IOException {
-    for (Config config : editionInEverySource("2027.1")) {
-      assertThat(validated(config).getConfig("actormesh"))
-          .isEqualTo(validated(load()).getConfig("actormesh"));
-    }
-  }
-
-  @Test
-  void anotherEditionIsRejectedWithItsUpgradeStep() throws IOException {
-    for (Config config : editionInEverySource("2027")) {
-      assertThat(errorsOf(config)).singleElement().asString().contains("Select edition 2027.1");
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"ACTORMESH_INGRESS_AUTH_RECHECK_STREAMS", "actormesh.ingress.auth.recheckStreams"})
-  void removedSettingKeepsItsRelaxedNames(String name) {
-    assertThat(errorsOf(load(new SystemEnvironmentPropertySource("on", Map.of(name, "true")))))
-        .isEmpty();
-    assertThat(errorsOf(load(new SystemEnvironmentPropertySource("off", Map.of(name, "false")))))
+  void unknownPropertyIsAnError() throws IOException {
+    assertThat(errorsOf(yaml("actormesh.edition: 2027.1")))
         .singleElement()
         .asString()
-        .contains("has been removed", "reconnect");
+        .contains("actormesh.edition", "unknown key", "Remove it");
   }
 
   private static List<Finding> errorsOf(Config config) {

@@ -63,7 +63,7 @@ final class DeliveryFailures {
           + " THEN next_attempt ELSE 0 END WHERE "
           + FAILED;
 
-  /** The statement also makes the request in format 1, for a node or a failure of that format. */
+  /** The statement also makes the request in format 1, for a failure of that format. */
   private static final String REEVALUATE =
       READY_AT
           + " reevaluate = TRUE, next_attempt = "

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * The columns of {@code actormesh_pending} that hold a {@link DeliveryFailure}, with its {@link
  * RetryState} in format 2.
  *
- * <p>A node that knows only format 1 updates a failure without these columns. They therefore name
- * the attempt to which they belong, and {@link RetryMarks} converts the failure of any other
- * attempt.
+ * <p>A row can have a failure in format 1, which lacks these columns or has those of an earlier
+ * attempt. They therefore name their attempt, and {@link RetryMarks} converts the failure of any
+ * other attempt. A stored error in format 2 can also have the marks of its refused reuses.
  */
 public final class RetryColumns {
   private static final int FORMAT = 2;
@@ -65,9 +65,7 @@ public final class RetryColumns {
   public static List<@Nullable Object> valuesOf(DeliveryFailure failure) {
     RetryState retry = failure.retry();
     FailedCall call = retry.call();
-    // Without these marks, a node of format 1 could give a refused request another request's
-    // outcome.
-    String error = storable(RetryMarks.withReuses(failure.error(), retry.reuses()));
+    String error = storable(failure.error());
     return Arrays.asList(
         failure.sequenceNumber(),
         failure.attempts(),

@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests the columns of the retry state, their migration, and the rows of nodes without them. */
+/** Tests the columns of the retry state, their migration, and the rows in format 1. */
 class RetryColumnsTest {
   private static final EventSource CARTS = new EventSource("cart", "cart|", 8);
   private static final ConsumerRegistration MAIL = new ConsumerRegistration("mail", CARTS, true);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ClusterRolesTest {
 
   @Test
-  void hostOfEntitiesAnnouncesTheLeaseProtocolAndTheStoreVerification() {
+  void hostOfEntitiesAnnouncesTheStoreVerification() {
     try (MeshCluster mesh =
         MeshCluster.builder()
             .nodes(1)
@@ -26,7 +26,7 @@ class ClusterRolesTest {
                         key -> new Diary(PersistenceId.of("diary", key))))
             .start()) {
       assertThat(Cluster.get(mesh.node(0).system()).selfMember().getRoles())
-          .contains("actormesh-lease-2", "actormesh-lease-3", "actormesh-store-1");
+          .contains("actormesh-store-1");
     }
   }
 }

@@ -30,10 +30,7 @@ public record ConsumerRequest(
     ActorRef<Reply> replyTo)
     implements ControlMessage {
 
-  /**
-   * The number with which {@link Action#LIST} omits the counts. An older node ignores it, whereas
-   * it would not reply to an unknown action.
-   */
+  /** The number with which {@link Action#LIST} omits the counts. */
   static final long WITHOUT_COUNTS = 1;
 
   /** The methods of {@link ConsumerAdmin}. */

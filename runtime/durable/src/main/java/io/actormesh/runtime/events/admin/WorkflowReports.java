@@ -2,7 +2,6 @@ package io.actormesh.runtime.events.admin;
 
 import io.actormesh.runtime.state.DeliveryFailure;
 import io.actormesh.runtime.state.WorkflowIndex.Progress;
-import io.actormesh.runtime.workflow.InstanceViews;
 import io.actormesh.runtime.workflow.WorkflowInstance;
 import io.actormesh.runtime.workflow.WorkflowInstance.HistoryEntry;
 import io.actormesh.runtime.workflow.WorkflowInstance.Phase;
@@ -106,8 +105,7 @@ final class WorkflowReports {
         instance.reason().orElse(""),
         history,
         instance.todo().stream().map(WorkflowReports::nameOf).toList(),
-        // A node that stores format 1 sends the whole state.
-        InstanceViews.shortened(instance.state()));
+        instance.state());
   }
 
   private static String nameOf(Task task) {

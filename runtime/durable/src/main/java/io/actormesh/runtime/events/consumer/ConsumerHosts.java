@@ -14,10 +14,7 @@ import java.util.stream.Stream;
  */
 record ConsumerHosts(List<String> runningOn, List<String> missingOn) {
 
-  /** The label that announces support for pauses. A peer may refuse a pause without it. */
-  private static final String PAUSES = "actormesh.consumers.pausable";
-
-  /** The label that announces support for lanes. A node without it cannot read a nudge. */
+  /** The label that announces support for lanes. Peers send no nudge to a host without it. */
   private static final String LANES = "actormesh.consumers.lanes";
 
   static boolean supportsLanes(ServiceInstance host) {
@@ -28,7 +25,7 @@ record ConsumerHosts(List<String> runningOn, List<String> missingOn) {
     String names = consumers.sorted().collect(Collectors.joining(","));
     return names.isEmpty()
         ? Map.of(Consumers.LABEL, names)
-        : Map.of(Consumers.LABEL, names, PAUSES, "true", LANES, "true");
+        : Map.of(Consumers.LABEL, names, LANES, "true");
   }
 
   static ConsumerHosts of(RegistrySnapshot registry, String service, String consumer) {

@@ -2,7 +2,6 @@ package io.actormesh.runtime.events.topic;
 
 import io.actormesh.runtime.events.topic.RelayProtocol.HandlerFailed;
 import io.actormesh.runtime.failure.Rejected;
-import io.actormesh.runtime.replay.RetryMarks;
 import io.actormesh.runtime.replay.RetryRecorder;
 import io.actormesh.runtime.replay.RetryState;
 import io.actormesh.runtime.replay.RetryStateCodec;
@@ -15,13 +14,9 @@ final class RelayFailures {
 
   /** Returns the error with which a relay replies if the handler has failed. */
   static HandlerFailed toError(Throwable failure, RetryRecorder retry) {
-    RetryState state = retry.state();
-    String description = TopicFailures.describe(failure);
-    // A host that knows only the marks stores the message, and sends it back with the next attempt.
-    boolean needsMarks = retry.attempt().converted();
     return new HandlerFailed(
-        needsMarks ? RetryMarks.errorOf(description, state) : description,
-        RetryStateCodec.toBytes(state),
+        TopicFailures.describe(failure),
+        RetryStateCodec.toBytes(retry.state()),
         retry.delay().toMillis());
   }
 
@@ -30,14 +25,13 @@ final class RelayFailures {
     if (!(failure instanceof Rejected rejected)) {
       return failure;
     }
-    String message = rejected.detail().message();
     if (rejected.getCause() instanceof HandlerFailed failed) {
       retry.adopt(
           RetryStateCodec.read(ByteBuffer.wrap(failed.getRetryState())),
           Duration.ofMillis(failed.getDelayMillis()));
     } else {
-      retry.adopt(RetryMarks.stateOf(message), Duration.ZERO);
+      retry.adopt(RetryState.UNKNOWN, Duration.ZERO);
     }
-    return rejected.withError(RetryMarks.descriptionOf(message), null);
+    return rejected.withError(rejected.detail().message(), null);
   }
 }

@@ -8,8 +8,7 @@ import org.junit.jupiter.api.Test;
 class ConsumerHostsTest {
 
   @Test
-  void hostWithConsumersAnnouncesThatTheyCanBePaused() {
-    assertThat(ConsumerHosts.labels(Stream.of("billing")))
-        .containsKey("actormesh.consumers.pausable");
+  void hostWithConsumersAnnouncesThatItAcceptsNudges() {
+    assertThat(ConsumerHosts.labels(Stream.of("billing"))).containsKey("actormesh.consumers.lanes");
   }
 }

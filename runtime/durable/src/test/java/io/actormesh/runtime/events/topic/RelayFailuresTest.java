@@ -9,13 +9,12 @@ import io.actormesh.runtime.failure.Rejected;
 import io.actormesh.runtime.grpc.DeclaredErrors;
 import io.actormesh.runtime.replay.DeliveryAttempt;
 import io.actormesh.runtime.replay.FailedCall;
-import io.actormesh.runtime.replay.RetryMarks;
 import io.actormesh.runtime.replay.RetryRecorder;
 import io.actormesh.runtime.replay.RetryState;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the retry state returns from a relay, also if one side knows only its marks. */
+/** Tests how the retry state returns from a relay. */
 class RelayFailuresTest {
   private final Throwable thrown = new IllegalStateException("no funds");
 
@@ -49,24 +48,13 @@ class RelayFailuresTest {
   }
 
   @Test
-  void hostOfFormat1ReceivesMarks() {
-    RetryRecorder relay = new RetryRecorder(RetryMarks.attemptOf(1, 0, "", false, false));
-    relay.setCall(FailedCall.preceding(1));
-
-    assertThat(RelayFailures.toError(thrown, relay))
-        .hasMessageEndingWith("no funds [after call 00000001]");
-  }
-
-  @Test
-  void marksOfARelayAreConverted() {
+  void rejectionWithoutAStateCountsAsStarted() {
     RetryRecorder host = recorder(7);
+    host.markUnstarted();
 
-    Throwable reported =
-        RelayFailures.record(rejection("Rejected: no funds. [caused by call 00000001]"), host);
+    Throwable reported = RelayFailures.record(rejection("Failed to decode the message"), host);
 
-    assertThat(reported.toString()).doesNotContain("[");
-    DeliveryAttempt next = new DeliveryAttempt(2, 1, "", host.state(), 7, false, false, false);
-    assertThat(next.failedBecauseOf(1, "no funds")).isTrue();
-    assertThat(next.failedBecauseOf(1, "no coupon")).isFalse();
+    assertThat(reported).hasMessageContaining("Failed to decode");
+    assertThat(host.state().started()).isTrue();
   }
 }

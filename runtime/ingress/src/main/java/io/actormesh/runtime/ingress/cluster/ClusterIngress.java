@@ -41,8 +41,6 @@ public final class ClusterIngress implements IngressExtension {
 
   static final RawHeader VERSION = RawHeader.create(ClusterProtocol.VERSION_HEADER, "1");
 
-  private static final RawHeader STREAMS = RawHeader.create(ClusterProtocol.STREAMS_HEADER, "true");
-
   private final Exports exports;
   private final TrustedClusters trusted;
   private final AtomicBoolean watching = new AtomicBoolean();
@@ -135,7 +133,7 @@ public final class ClusterIngress implements IngressExtension {
         states.put(service, draining && state == ExportState.READY ? ExportState.DRAINING : state);
       }
     }
-    return ok(ExportState.format(states).getBytes(StandardCharsets.UTF_8)).addHeader(STREAMS);
+    return ok(ExportState.format(states).getBytes(StandardCharsets.UTF_8));
   }
 
   static HttpResponse ok(byte[] body) {

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The DELIVERY frame, which carries the {@link DeliveryTag} of the next call. */
 public final class DeliveryFrame {
+  private static final int MAX_ERROR_LENGTH = 800;
+
   private DeliveryFrame() {}
 
   /** Writes the frame, unless the tag is null. */
@@ -24,13 +26,13 @@ public final class DeliveryFrame {
     DeliveryAttempt attempt = tag.attempt();
     FrameFields.writeText(out, tag.deliveryId());
     out.writeLong(attempt.token()).writeInt(attempt.failures());
-    FrameFields.writeText(out, RetryMarks.errorOf(attempt));
+    String error = attempt.lastError();
+    FrameFields.writeText(out, error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH)));
     out.writeBoolean(attempt.forced()).writeBoolean(attempt.legacy());
     out.writeInt(tag.call()).writeBoolean(tag.nested()).writeBoolean(tag.named());
     out.writeInt(tag.position()).writeInt(tag.occurrence());
     FrameFields.writeText(out, tag.unnamedId());
     out.writeBytes(tag.content().toBytes());
-    // A reader that knows only the marks in the error ignores the rest of the frame.
     out.writeBoolean(attempt.isRequest())
         .writeLong(attempt.tenure())
         .writeBoolean(attempt.mayHaveLostRecords());
@@ -44,8 +46,10 @@ public final class DeliveryFrame {
     String id = FrameFields.readText(in);
     long token = in.readLong();
     int failures = in.readInt();
-    String error = FrameFields.readText(in);
-    boolean forced = in.readBoolean();
+    // The previous release appends marks, which repeat parts of the retry state.
+    String error = RetryMarks.descriptionOf(FrameFields.readText(in));
+    // The retry state also states whether the attempt is forced.
+    in.skipBytes(1);
     boolean legacy = in.readBoolean();
     int call = in.readInt();
     boolean nested = in.readBoolean();
@@ -56,10 +60,7 @@ public final class DeliveryFrame {
     try {
       ByteBuffer rest = in.nioBuffer();
       CallContent content = CallContent.read(rest);
-      DeliveryAttempt attempt =
-          rest.hasRemaining()
-              ? readAttempt(rest, token, failures, error, legacy)
-              : RetryMarks.attemptOf(token, failures, error, forced, legacy);
+      DeliveryAttempt attempt = readAttempt(rest, token, failures, error, legacy);
       return new DeliveryTag(
           id, attempt, call, nested, named, position, occurrence, unnamedId, content);
     } catch (BufferUnderflowException truncated) {
@@ -75,14 +76,7 @@ public final class DeliveryFrame {
     boolean lost = in.get() != 0;
     return failures > 0
         ? new DeliveryAttempt(
-            token,
-            failures,
-            RetryMarks.descriptionOf(error),
-            RetryStateCodec.read(in),
-            tenure,
-            lost,
-            legacy,
-            request)
+            token, failures, error, RetryStateCodec.read(in), tenure, lost, legacy, request)
         : new DeliveryAttempt(token, 0, "", RetryState.INITIAL, tenure, lost, legacy, request);
   }
 }

@@ -17,9 +17,6 @@ public record Welcome(int version, long calls, long bytes, int maxPayloadBytes) 
     FrameFields.writeVarint(out, calls);
     FrameFields.writeVarint(out, bytes);
     FrameFields.writeVarint(out, maxPayloadBytes);
-    // These flags announce DELIVERED, FULL_BAGGAGE and SEQUENCE frames. They are part of the
-    // wire format, because a caller may do without these frames otherwise.
-    out.writeBoolean(true).writeBoolean(true).writeBoolean(true);
   }
 
   public static Welcome read(ByteBuf in) {

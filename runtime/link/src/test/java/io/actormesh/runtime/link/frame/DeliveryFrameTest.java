@@ -1,6 +1,7 @@
 package io.actormesh.runtime.link.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.actormesh.runtime.replay.CallContent;
 import io.actormesh.runtime.replay.DeliveryAttempt;
@@ -16,11 +17,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the attempt's wire form, with and without the retry state at the end of the frame. */
+/** Tests the attempt's wire form. */
 class DeliveryFrameTest {
-  /** The size of the attempt's fields between the call's content and the retry state. */
-  private static final int APPENDED_BYTES = 10;
-
   private static final RetryState STATE =
       new RetryState(
           false,
@@ -45,11 +43,6 @@ class DeliveryFrameTest {
     return out.skipBytes(FrameType.HEADER_BYTES);
   }
 
-  private static DeliveryAttempt readWithout(int bytes, DeliveryAttempt attempt) {
-    ByteBuf body = body(attempt);
-    return DeliveryFrame.read(body.writerIndex(body.writerIndex() - bytes)).attempt();
-  }
-
   @Test
   void attemptArrivesUnchanged() {
     for (DeliveryAttempt each :
@@ -59,31 +52,18 @@ class DeliveryFrameTest {
   }
 
   @Test
-  void readerOfFormat1FindsItsMarks() {
-    ByteBuf body = body(RETRY);
-    FrameFields.readText(body);
+  void marksOfThePreviousReleaseAreRemovedFromTheError() {
+    String marked = RETRY.lastError() + " [reused/1 00000001 ffffffff] [caused by call fffffffe]";
+    DeliveryAttempt sent = new DeliveryAttempt(9, 3, marked, STATE, 7, true, true, false);
 
-    assertThat(FrameFields.readText(body.skipBytes(Long.BYTES + Integer.BYTES)))
-        .isEqualTo("Rejected: no funds. [reused/1 00000001 ffffffff] [caused by call fffffffe]");
-    assertThat(body.readBoolean()).as("forced").isTrue();
+    assertThat(DeliveryFrame.read(body(sent)).attempt()).isEqualTo(RETRY);
   }
 
   @Test
-  void frameOfFormat1IsConverted() {
-    DeliveryAttempt read =
-        readWithout(APPENDED_BYTES + RetryStateCodec.toBytes(STATE).length, RETRY);
+  void frameWithoutTheRetryStateIsAProtocolError() {
+    ByteBuf body = body(RETRY);
+    body.writerIndex(body.writerIndex() - RetryStateCodec.toBytes(STATE).length);
 
-    assertThat(read.lastError()).isEqualTo(RETRY.lastError());
-    assertThat(read.retry().started()).isTrue();
-    assertThat(read.retry().reuses()).isEqualTo(STATE.reuses());
-    assertThat(read.converted()).isTrue();
-    assertThat(read.forced()).isTrue();
-    assertThat(read.failedAt(-2)).isTrue();
-    for (DeliveryAttempt each : List.of(DeliveryAttempt.first(1), DeliveryAttempt.ofRequest(1))) {
-      assertThat(readWithout(APPENDED_BYTES, each))
-          .usingRecursiveComparison()
-          .ignoringFields("converted")
-          .isEqualTo(each);
-    }
+    assertThatThrownBy(() -> DeliveryFrame.read(body)).isInstanceOf(LinkProtocolException.class);
   }
 }

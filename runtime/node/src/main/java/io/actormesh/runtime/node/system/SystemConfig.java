@@ -3,7 +3,6 @@ package io.actormesh.runtime.node.system;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
-import io.actormesh.membership.lease.LeaseProtocol;
 import io.actormesh.membership.lease.Quorum;
 import io.actormesh.membership.pekko.MeshReplicator;
 import io.actormesh.runtime.config.PekkoOverrides;
@@ -135,7 +134,6 @@ final class SystemConfig {
     if (plan.settings().cluster().hasArbiter()) {
       roles.add(Quorum.ARBITER_ROLE);
     }
-    roles.addAll(LeaseProtocol.ROLES);
     values.put(ROLES, roles);
   }
 
