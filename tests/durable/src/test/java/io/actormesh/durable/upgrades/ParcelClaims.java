@@ -27,8 +27,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 
 /**
- * A consumer that stores the marks of two steps. Each mark must make the reader's step fail,
- * although the same step without a mark would receive a reply or a rejection.
+ * A consumer that stores the retry state of two steps. It must make the reader's steps fail,
+ * although the same steps without it would receive a reply or a rejection.
  */
 final class ParcelClaims {
 
@@ -98,11 +98,10 @@ final class ParcelClaims {
     for (String key : List.of(REUSED, UNCERTAIN)) {
       get(Parcel.scan(mesh.client(CLAIMS), key, "office"));
     }
-    for (String error : List.of("%[reused/1 %", "%Already paid%")) {
-      await(error)
+    for (String row : List.of("refused_reuses <> ''", "last_error like '%Already paid%'")) {
+      await(row)
           .atMost(30, SECONDS)
-          .until(
-              () -> Sql.count(url, "actormesh_pending where last_error like '" + error + "'") > 0);
+          .until(() -> Sql.count(url, "actormesh_pending where " + row) > 0);
     }
   }
 

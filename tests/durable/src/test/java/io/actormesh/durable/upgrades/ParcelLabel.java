@@ -2,6 +2,7 @@ package io.actormesh.durable.upgrades;
 
 import static io.actormesh.test.Stages.get;
 
+import io.actormesh.runtime.contract.AcceptedChange;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
@@ -32,6 +33,7 @@ final class ParcelLabel<S> extends DurableStateBehavior<ParcelLabel.Command, S> 
 
   interface Changed {
     /** A label that reads the tagged values as strings, and adds the field {@code carrier}. */
+    @AcceptedChange({"label/label.code", "label/label.sent", "label/label.transit"})
     final class Label {
       String code = "";
       String sent = "";

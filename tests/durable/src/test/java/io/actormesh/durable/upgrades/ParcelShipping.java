@@ -19,6 +19,7 @@ import io.actormesh.runtime.node.WorkflowStatus;
 import io.actormesh.runtime.node.WorkflowStatus.Phase;
 import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -122,7 +123,7 @@ final class ParcelShipping {
   }
 
   /** Brings each instance into its state. */
-  void write(MeshCluster mesh, String url) {
+  void write(MeshCluster mesh, String url) throws SQLException {
     WorkflowClient<Shipment> client = workflow.client(mesh);
     for (String id :
         List.of(COMPLETED, CANCELED, WAITING, DELAYED, FAILING, UNSTARTED, COMPENSATING)) {
@@ -147,19 +148,24 @@ final class ParcelShipping {
           .until(
               () -> Sql.count(url, "actormesh_pending where last_error like '" + error + "'") > 0);
     }
+    RecordedKeys.write(url, keys);
   }
 
   /** Checks that every instance continues where the writer has left it. */
-  void check(MeshCluster mesh) {
+  void check(MeshCluster mesh, RecordedRelease release, String url) throws SQLException {
     assertCompleted(mesh, COMPLETED, "weigh by writer", "courier", "deliver by writer");
     assertCompensated(mesh, CANCELED, "Wrong address", "weigh by writer", "unpack by writer");
     assertCompensated(mesh, COMPENSATING, "Damaged", "weigh by writer", "unpack by reader");
     assertCompensated(mesh, UNSTARTED, "Too heavy", "unpack by reader");
     assertCompleted(mesh, FAILING, "weigh by reader", "early courier", "deliver by reader");
 
+    boolean seeded = release.isAtLeast(RecordedRelease.JOB_QUEUES);
+    String weigh = "weigh " + FAILING;
+    String unpack = "unpack " + COMPENSATING;
     assertThat(keys)
-        .containsEntry("weigh " + FAILING, eventId(mesh, FAILING, 2))
-        .containsEntry("unpack " + COMPENSATING, eventId(mesh, COMPENSATING, 4));
+        .containsEntry(weigh, seeded ? RecordedKeys.read(url, weigh) : eventId(mesh, FAILING, 2))
+        .containsEntry(
+            unpack, seeded ? RecordedKeys.read(url, unpack) : eventId(mesh, COMPENSATING, 4));
 
     assertThat(status(mesh, WAITING).step()).contains("pickup");
     pickUp(mesh, WAITING, "courier");
@@ -167,7 +173,7 @@ final class ParcelShipping {
     assertThat(status(mesh, DELAYED).step()).contains("storage");
   }
 
-  /** Returns the ID of a stored event, which is the key of a task that the writer has begun. */
+  /** Returns the ID of a stored event, which is the key of a task in format 1. */
   private static String eventId(MeshCluster mesh, String id, long sequenceNumber) {
     Instant time = get(mesh.entities("shipping").events(id, sequenceNumber, 1)).get(0).time();
     return Event.idOf("shipping|", id, sequenceNumber, time, 0);

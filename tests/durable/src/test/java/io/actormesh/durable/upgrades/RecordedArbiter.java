@@ -54,6 +54,9 @@ final class RecordedArbiter {
     await()
         .atMost(30, SECONDS)
         .until(() -> Sql.count(url, "actormesh_policy") == 1 && voters(url) == 1);
+    await()
+        .atMost(30, SECONDS)
+        .until(() -> Sql.count(url, "actormesh_member where mesh = '$bound' and format = 2") == 1);
   }
 
   /** Replaces the recorded port, which a new node probes, with one that is known to be closed. */

@@ -9,7 +9,8 @@ enum RecordedRelease {
   PREVIEW_5("10c997d0"),
   PREVIEW_6("eac72bf0"),
   PREVIEW_7("73f62d39"),
-  VERSION_0_1("ec38aca12");
+  VERSION_0_1("ec38aca12"),
+  JOB_QUEUES("da9ce0aca");
 
   /** The time at which the recorded delays and expiries end. A test advances its clock to it. */
   static final Instant DUE = Instant.parse("2090-01-01T00:00:00Z");

@@ -5,6 +5,7 @@ import static io.actormesh.durable.upgrades.ParcelTracking.PARCEL;
 import static io.actormesh.durable.upgrades.ParcelTracking.PARCELS;
 import static io.actormesh.durable.upgrades.ParcelTracking.STOPS;
 import static io.actormesh.durable.upgrades.ParcelTracking.TRUCK;
+import static io.actormesh.durable.upgrades.RecordedRelease.JOB_QUEUES;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_4;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_5;
 import static io.actormesh.durable.upgrades.RecordedRelease.PREVIEW_6;
@@ -58,6 +59,7 @@ class ReleasedWorkTest {
   private final ParcelShipping shipping = new ParcelShipping(false);
   private final ParcelLocker locker = new ParcelLocker(false);
   private final ParcelClaims claims = new ParcelClaims(false);
+  private final ParcelNotices notices = new ParcelNotices(false);
   private final List<Inspection> inspections = new CopyOnWriteArrayList<>();
 
   @ParameterizedTest
@@ -124,6 +126,12 @@ class ReleasedWorkTest {
   }
 
   private void check(RecordedRelease release, String url, boolean arbiter) throws SQLException {
+    if (release.isAtLeast(JOB_QUEUES)) {
+      // On any date, the backoffs and the claims in lanes must have ended.
+      Sql.execute(url, "update actormesh_pending set not_before = 2 where not_before > 2");
+      Sql.execute(url, "update actormesh_pending set ready_at = 2 where ready_at > 2");
+      new ParcelDepot(url).check();
+    }
     String settings = arbiter ? RecordedArbiter.SETTINGS : "";
     try (MeshCluster mesh = tracking.start(url, settings, node -> host(release, node))) {
       checkIdempotencyKeys(mesh);
@@ -147,9 +155,12 @@ class ReleasedWorkTest {
         }
       }
       if (release.isAtLeast(VERSION_0_1)) {
-        shipping.check(mesh);
+        shipping.check(mesh, release, url);
         locker.check(mesh);
         claims.check();
+      }
+      if (release.isAtLeast(JOB_QUEUES)) {
+        notices.check(mesh, url);
       }
       if (arbiter) {
         RecordedArbiter.check(mesh, url);
@@ -164,6 +175,9 @@ class ReleasedWorkTest {
           mesh.advance(Duration.between(mesh.clock().instant(), RecordedRelease.DUE).plusDays(2));
           shipping.checkAfterDueTime(mesh);
           locker.checkAfterDueTime(mesh, url);
+        }
+        if (release.isAtLeast(JOB_QUEUES)) {
+          notices.checkAfterDueTime(mesh, url);
         }
       }
     }
@@ -186,6 +200,9 @@ class ReleasedWorkTest {
       shipping.host(node);
       locker.host(node);
       claims.host(node);
+    }
+    if (release.isAtLeast(JOB_QUEUES)) {
+      notices.host(node);
     }
   }
 

@@ -37,10 +37,10 @@ import java.util.UUID;
  * overwrites a dump.
  *
  * <pre>{@code
- * build-config/build-earlier-release ec38aca12
- * lib=~/.cache/actormesh/releases/ec38aca12/lib
- * java -Dactormesh.edition=2027.1 -cp "tests/durable/target/test-classes:$lib/*" \
- *   io.actormesh.durable.upgrades.ReleasedWorkWriter VERSION_0_1 \
+ * build-config/build-earlier-release da9ce0aca
+ * lib=~/.cache/actormesh/releases/da9ce0aca/lib
+ * java -cp "tests/durable/target/test-classes:$lib/*" \
+ *   io.actormesh.durable.upgrades.ReleasedWorkWriter JOB_QUEUES \
  *   tests/durable/src/test/resources/io/actormesh/durable/upgrades
  * }</pre>
  */
@@ -50,6 +50,7 @@ final class ReleasedWorkWriter {
   private final ParcelShipping shipping = new ParcelShipping(true);
   private final ParcelLocker locker = new ParcelLocker(true);
   private final ParcelClaims claims = new ParcelClaims(true);
+  private final ParcelNotices notices = new ParcelNotices(true);
 
   private ReleasedWorkWriter() {}
 
@@ -68,6 +69,7 @@ final class ReleasedWorkWriter {
   }
 
   private void write(String url, boolean arbiter) throws SQLException {
+    new ParcelDepot(url).write();
     String settings = arbiter ? RecordedArbiter.SETTINGS : "";
     try (MeshCluster mesh = ParcelTracking.writer().start(url, settings, this::host)) {
       scanAndPublish(mesh, "depot");
@@ -95,6 +97,7 @@ final class ReleasedWorkWriter {
       shipping.write(mesh, url);
       locker.write(mesh, url);
       claims.write(mesh, url);
+      notices.write(mesh, url);
       if (arbiter) {
         RecordedArbiter.write(mesh, url);
       }
@@ -130,6 +133,7 @@ final class ReleasedWorkWriter {
     shipping.host(node);
     locker.host(node);
     claims.host(node);
+    notices.host(node);
   }
 
   private static void scanAndPublish(MeshCluster mesh, String place) {
