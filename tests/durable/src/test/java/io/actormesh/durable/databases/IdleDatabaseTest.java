@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import com.typesafe.config.ConfigFactory;
 import io.actormesh.fixtures.Inbox;
@@ -43,10 +44,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Tests the statements and connections of idle nodes, and that the nodes detect new work. */
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 @Tag("full")
+@Execution(CONCURRENT)
 class IdleDatabaseTest {
 
   record Row(long cents) {}
