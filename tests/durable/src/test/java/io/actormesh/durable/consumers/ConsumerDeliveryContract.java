@@ -10,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.actormesh.fixtures.Partitions;
 import io.actormesh.runtime.call.CallContext;
-import io.actormesh.runtime.call.Priority;
 import io.actormesh.runtime.client.MeshRequest;
 import io.actormesh.runtime.contract.ServiceContract;
 import io.actormesh.runtime.events.ConsumerStats;
@@ -18,13 +17,11 @@ import io.actormesh.runtime.events.Consumers;
 import io.actormesh.runtime.events.Event;
 import io.actormesh.runtime.events.EventConsumer;
 import io.actormesh.runtime.events.ParkedKey;
-import io.actormesh.runtime.failure.MeshFailure;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.ServiceClients;
 import io.actormesh.test.Stages;
 import io.actormesh.test.database.Sql;
 import io.actormesh.testkit.MeshCluster;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,15 +30,12 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -55,11 +49,11 @@ abstract class ConsumerDeliveryContract {
 
   record Note(ActorRef<Done> replyTo) implements Audit {}
 
-  private final BlogReader reader = new BlogReader();
-  private final Queue<Event<Blog.Entry>> allEntries = new ConcurrentLinkedQueue<>();
-  private final Queue<CallContext> audited = new ConcurrentLinkedQueue<>();
-  private MeshCluster mesh;
-  private String url;
+  final BlogReader reader = new BlogReader();
+  final Queue<Event<Blog.Entry>> allEntries = new ConcurrentLinkedQueue<>();
+  final Queue<CallContext> audited = new ConcurrentLinkedQueue<>();
+  MeshCluster mesh;
+  String url;
 
   /** Starts the database and returns its JDBC URL. */
   abstract String startDatabase() throws Exception;
@@ -85,7 +79,7 @@ abstract class ConsumerDeliveryContract {
   }
 
   /** Waits for the end of partition moves, each of which may deliver an event a second time. */
-  private void awaitBalanced() {
+  void awaitBalanced() {
     Partitions.awaitBalanced(mesh, Blog.CONTRACT.name(), 2);
   }
 
@@ -118,21 +112,21 @@ abstract class ConsumerDeliveryContract {
     stopDatabase();
   }
 
-  private Consumers consumers() {
+  Consumers consumers() {
     return mesh.nodes().get(0).consumers();
   }
 
-  private Optional<ParkedKey> parked(String key) {
+  Optional<ParkedKey> parked(String key) {
     return get(consumers().parked("reader", 100)).stream()
         .filter(each -> each.key().equals(key))
         .findAny();
   }
 
-  private ParkedKey awaitParked(String key) {
+  ParkedKey awaitParked(String key) {
     return await().atMost(30, SECONDS).until(() -> parked(key), Optional::isPresent).orElseThrow();
   }
 
-  private void awaitTexts(String key, String... texts) {
+  void awaitTexts(String key, String... texts) {
     await()
         .atMost(30, SECONDS)
         .untilAsserted(() -> assertThat(reader.texts(key)).containsExactly(texts));
@@ -156,16 +150,6 @@ abstract class ConsumerDeliveryContract {
     assertThat(reader.texts("ordered-0")).contains("round 4", "#round 4");
   }
 
-  @Tag("full")
-  @Test
-  void handlerOfASubtypeReceivesOnlyItsEvents() {
-    get(Blog.write(mesh, "mixed", "first", "+1", "third"));
-    mesh.awaitConsumers();
-
-    assertThat(reader.events("mixed")).map(Event::sequenceNumber).containsExactly(1L, 3L);
-    assertThat(allEntries).filteredOn(event -> event.key().equals("mixed")).hasSize(3);
-  }
-
   @Test
   void failingEventDelaysOnlyItsOwnKeyAndConsumer() {
     reader.failOn("poison");
@@ -185,103 +169,7 @@ abstract class ConsumerDeliveryContract {
     awaitTexts("poisoned", "before", "poison", "after");
   }
 
-  @Tag("full")
-  @Test
-  @SuppressWarnings("NullAway")
-  void everyKindOfHandlerFailureParksTheKeyUntilItIsSkipped() {
-    reader.on(
-        "checked",
-        (event, clients) -> {
-          throw new IOException("no\0disk");
-        });
-    reader.on(
-        "error",
-        (event, clients) -> {
-          throw new NoClassDefFoundError("Gone");
-        });
-    reader.on("null", (event, clients) -> null);
-    reader.on("hang", (event, clients) -> new CompletableFuture<>());
-    List<String> kinds = List.of("checked", "error", "null", "hang");
-    kinds.forEach(kind -> get(Blog.write(mesh, kind, kind, "next")));
-
-    assertThat(awaitParked("checked").error()).contains("IOException: no disk");
-    assertThat(awaitParked("error").error()).contains("NoClassDefFoundError");
-    assertThat(awaitParked("null").error()).contains("returned null");
-    assertThat(awaitParked("hang").error()).contains("within 3000 ms");
-    for (String kind : kinds) {
-      assertThat(get(consumers().skip("reader", kind, 2))).isFalse();
-      assertThat(get(consumers().skip("reader", kind, 1))).isTrue();
-    }
-    kinds.forEach(kind -> awaitTexts(kind, "next"));
-  }
-
-  @Tag("full")
-  @Test
-  void blockedHandlerIsNotCalledAgainForItsKey() {
-    CountDownLatch release = new CountDownLatch(1);
-    AtomicInteger calls = new AtomicInteger();
-    reader.on(
-        "block",
-        (event, clients) -> {
-          calls.incrementAndGet();
-          return completedFuture(release.await(60, SECONDS));
-        });
-    get(Blog.write(mesh, "blocked", "block", "next"));
-    try {
-      await()
-          .atMost(30, SECONDS)
-          .until(() -> parked("blocked").filter(key -> key.error().contains("blocks")).isPresent());
-      assertThat(calls).hasValue(1);
-    } finally {
-      release.countDown();
-    }
-    mesh.awaitConsumers();
-    assertThat(reader.texts("blocked")).endsWith("block", "next");
-  }
-
-  @Test
-  void unreadableEventParksItsKeyUntilItIsRepaired() throws Exception {
-    reader.failOn("corrupt");
-    get(Blog.write(mesh, "unreadable", "corrupt", "next"));
-    mesh.awaitConsumers("all");
-    awaitParked("unreadable");
-    String update =
-        "update event_journal set event_ser_manifest = %s where persistence_id = 'blog|unreadable'";
-    Sql.execute(url, update.formatted("concat(event_ser_manifest, '!')"));
-    await()
-        .atMost(30, SECONDS)
-        .until(() -> awaitParked("unreadable").error().contains("Unknown stored type"));
-    reader.accept("corrupt");
-
-    Sql.execute(url, update.formatted("replace(event_ser_manifest, '!', '')"));
-    awaitTexts("unreadable", "corrupt", "next");
-  }
-
-  @Tag("full")
-  @Test
-  void callsFromCallbacksHaveTheSourcesIdentityLowPriorityAndOneTrace() {
-    Queue<String> threads = new ConcurrentLinkedQueue<>();
-    reader.on(
-        "call",
-        (event, clients) -> {
-          threads.add(Thread.currentThread().getName());
-          return note(clients).thenComposeAsync(done -> note(clients));
-        });
-    get(Blog.write(mesh, "caller", "call"));
-    mesh.awaitConsumers();
-
-    assertThat(threads).singleElement().asString().startsWith("actormesh-consumer-reader-");
-    assertThat(audited).hasSize(2).allMatch(call -> call.caller().equals("blog"));
-    assertThat(audited).allMatch(call -> call.priority() == Priority.SHEDDABLE);
-    assertThat(
-            audited.stream()
-                .map(call -> Optional.ofNullable(call.trace()).orElseThrow().traceId())
-                .distinct())
-        .hasSize(1);
-    assertThat(cause(note(mesh))).isInstanceOf(MeshFailure.class);
-  }
-
-  private static CompletionStage<Done> note(ServiceClients clients) {
+  static CompletionStage<Done> note(ServiceClients clients) {
     return clients.client(AUDIT).ask(Note::new);
   }
 
@@ -303,24 +191,6 @@ abstract class ConsumerDeliveryContract {
     assertThat(reader.events("large").stream().map(Event::sequenceNumber).distinct())
         .hasSize(51)
         .isSorted();
-  }
-
-  @Tag("full")
-  @Test
-  void parkedKeysAndPendingEventsFollowTheirPartitions() {
-    reader.failOn("held");
-    List<String> keys = IntStream.range(0, 30).mapToObj(i -> "moved-" + i).toList();
-    keys.forEach(key -> get(Blog.write(mesh, key, "first", "held", "last")));
-    keys.forEach(this::awaitParked);
-
-    mesh.drain(mesh.node(1));
-    reader.accept("held");
-    get(consumers().retry("reader", null));
-    mesh.awaitConsumers();
-    mesh.start();
-    awaitBalanced();
-
-    keys.forEach(key -> assertThat(reader.texts(key)).containsExactly("first", "held", "last"));
   }
 
   @Test

@@ -50,19 +50,19 @@ abstract class LaneDeliveryContract {
     WORKFLOW
   }
 
-  private static final LaneLimits LIMITS = LaneLimits.concurrency(2);
-  private static final Topic<Job> TOPIC = Topic.of("posts", Job.class);
+  static final LaneLimits LIMITS = LaneLimits.concurrency(2);
+  static final Topic<Job> TOPIC = Topic.of("posts", Job.class);
   private static final EventConsumer<Blog.Posted> CONSUMER =
       EventConsumer.fromNow("reader", Blog.CONTRACT, Blog.Posted.class).withLanes(":", LIMITS);
-  private static final Subscription<Job, Blog.Command> SUBSCRIPTION =
+  static final Subscription<Job, Blog.Command> SUBSCRIPTION =
       Subscription.fromNow(TOPIC, Blog.CONTRACT)
           .withLanes(":", LIMITS.withRate(Rate.perSecond(500)));
 
   private final Workflow<Job> workflow =
       Workflow.builder("jobs", Job.class).lanes(LIMITS).step("run", (job, run) -> run(job)).build();
-  private final Map<String, List<String>> started = new ConcurrentHashMap<>();
-  private final Map<String, CompletableFuture<?>> gates = new ConcurrentHashMap<>();
-  private final Workflow<Job> retried =
+  final Map<String, List<String>> started = new ConcurrentHashMap<>();
+  final Map<String, CompletableFuture<?>> gates = new ConcurrentHashMap<>();
+  final Workflow<Job> retried =
       Workflow.builder("retried", Job.class)
           .lanes(LIMITS)
           .step(
@@ -70,8 +70,8 @@ abstract class LaneDeliveryContract {
               (job, run) -> run.attempt() == 1 ? failedFuture(new IOException("down")) : run(job))
           .retries(Duration.ofMinutes(1))
           .build();
-  private String url;
-  private MeshCluster mesh;
+  String url;
+  MeshCluster mesh;
 
   /** Starts the database and returns its JDBC URL. */
   abstract String startDatabase() throws Exception;
@@ -122,11 +122,11 @@ abstract class LaneDeliveryContract {
     return gates.getOrDefault(lane, completedFuture(job)).thenApply(open -> job);
   }
 
-  private List<String> started(String lane) {
+  List<String> started(String lane) {
     return started.computeIfAbsent(lane, any -> new CopyOnWriteArrayList<>());
   }
 
-  private void submit(Kind kind, String lane, int jobs) {
+  void submit(Kind kind, String lane, int jobs) {
     IntStream.range(0, jobs)
         .mapToObj(i -> new Job(lane + ":" + i, Integer.toString(i)))
         .<CompletionStage<?>>map(
@@ -140,7 +140,7 @@ abstract class LaneDeliveryContract {
         .forEach(stage -> get(stage));
   }
 
-  private Lane lane(Kind kind, String name) {
+  Lane lane(Kind kind, String name) {
     return switch (kind) {
       case CONSUMER -> mesh.lane(CONSUMER, name);
       case SUBSCRIPTION -> mesh.lane(SUBSCRIPTION, name);
@@ -148,61 +148,11 @@ abstract class LaneDeliveryContract {
     };
   }
 
-  private void awaitStarts(String lane, int count) {
+  void awaitStarts(String lane, int count) {
     await()
         .atMost(30, SECONDS)
         .pollInterval(10, MILLISECONDS)
         .untilAsserted(() -> assertThat(started(lane)).hasSize(count));
-  }
-
-  @Test
-  void overdueRetryDoesNotWaitForThoseOfAnotherLane() throws Exception {
-    for (String lane : List.of("dead", "quiet;é")) {
-      get(retried.client(mesh).start(lane + ":1", new Job(lane + ":1", "retry"), lane));
-    }
-    String rows = "actormesh_reminder where service = 'retried' and name = 'due'";
-    await().atMost(30, SECONDS).until(() -> Sql.count(url, rows) == 2);
-    // As during downtime, both retries become overdue without being sent.
-    String reschedule =
-        "update actormesh_reminder set due = @, next_try = @ where service = 'retried'";
-    Sql.execute(url, reschedule.replace("@", Long.toString(Long.MAX_VALUE / 2)));
-    mesh.advance(Duration.ofMinutes(2));
-    try {
-      Sql.execute(
-          url,
-          "insert into actormesh_reminder select service, concat('copy', n), name, n, 0, n, 0,"
-              + " message_type, message from actormesh_reminder, generate_series(1, 21000) g(n)"
-              + " where service = 'retried' and actor_key = 'dead:1'");
-      Sql.execute(url, reschedule.replace("@", "20000") + " and actor_key = 'quiet;é:1'");
-
-      awaitStarts("quiet;é", 1);
-
-      assertThat(Sql.count(url, rows + " and due < 20000")).isGreaterThan(1000);
-    } finally {
-      Sql.execute(url, "delete from " + rows);
-    }
-  }
-
-  @ParameterizedTest
-  @EnumSource
-  void hangingLaneKeepsItsLimitOnBothNodesAndDelaysNoOtherLane(Kind kind) {
-    String lane = kind + "-hanging";
-    CompletableFuture<Boolean> gate = new CompletableFuture<>();
-    gates.put(lane, gate);
-    try {
-      submit(kind, lane, 30);
-      for (int i = 0; i < 4; i++) {
-        submit(kind, kind + "-quiet" + i, 3);
-        awaitStarts(kind + "-quiet" + i, 3);
-      }
-      awaitStarts(lane, 2);
-      get(lane(kind, lane).limit(LaneLimits.concurrency(5)));
-      awaitStarts(lane, 5);
-    } finally {
-      gate.complete(true);
-    }
-    mesh.awaitConsumers();
-    assertThat(started(lane)).hasSize(30).doesNotHaveDuplicates();
   }
 
   @ParameterizedTest
@@ -249,41 +199,9 @@ abstract class LaneDeliveryContract {
   }
 
   @Test
-  void messagesWithoutAnOrderingKeyShareTheDefaultLane() {
-    get(lane(Kind.SUBSCRIPTION, "default").pause());
-    get(mesh.asService().publisher(TOPIC).publish(new Job("unordered:1", "text")));
-    mesh.awaitConsumers();
-    assertThat(started("unordered")).isEmpty();
-
-    get(lane(Kind.SUBSCRIPTION, "default").resume());
-    awaitStarts("unordered", 1);
-  }
-
-  @Test
-  void hostsOfTheTopicKnowTheLimitsOfTheSubscription() {
-    await()
-        .atMost(30, SECONDS)
-        .ignoreExceptions()
-        .untilAsserted(
-            () ->
-                assertThat(get(lane(Kind.SUBSCRIPTION, "idle").status()).limits())
-                    .isEqualTo(LIMITS.withRate(Rate.perSecond(500))));
-  }
-
-  @Test
   void largeEventsAreDelivered() {
     IntStream.range(0, 4).forEach(i -> get(Blog.write(mesh, "large:" + i, "x".repeat(100_000))));
     awaitStarts("large", 4);
-  }
-
-  @Test
-  void keyWithAnInvalidLaneIsParked() {
-    get(Blog.write(mesh, ":nameless", "text"));
-    var consumers = mesh.node(0).consumers();
-    await().atMost(30, SECONDS).until(() -> !get(consumers.parked("reader", 1)).isEmpty());
-    assertThat(get(consumers.parked("reader", 1)).get(0).error())
-        .contains("invalid lane", "0 characters", "separator");
-    assertThat(get(consumers.skip("reader", ":nameless", 1))).isTrue();
   }
 
   @Test

@@ -23,28 +23,20 @@ import io.actormesh.runtime.host.MeshReplies;
 import io.actormesh.runtime.node.MeshNodeBuilder;
 import io.actormesh.runtime.node.Placement;
 import io.actormesh.runtime.node.ServiceClients;
-import io.actormesh.test.Stages;
-import io.actormesh.testkit.FaultKind;
-import io.actormesh.testkit.FaultPlan;
 import io.actormesh.testkit.MeshCluster;
 import io.actormesh.testkit.MeshStubs;
-import io.actormesh.testkit.SeededFaults;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpRequest;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -66,16 +58,16 @@ abstract class StepContract {
 
   record Reserve(String item, ActorRef<StatusReply<String>> replyTo) implements Desk {}
 
-  private static final ServiceContract<Desk> DESK = ServiceContract.of("desk", Desk.class);
-  private static final ServiceContract<Desk> ROOMS = ServiceContract.of("rooms", Desk.class);
-  private static final StepLimit THRICE = StepLimit.attempts(3);
+  static final ServiceContract<Desk> DESK = ServiceContract.of("desk", Desk.class);
+  static final ServiceContract<Desk> ROOMS = ServiceContract.of("rooms", Desk.class);
+  static final StepLimit THRICE = StepLimit.attempts(3);
 
   private final Map<String, Function<ServiceClients, CompletionStage<?>>> handlers =
       new ConcurrentHashMap<>();
-  private final List<String> calls = new CopyOnWriteArrayList<>();
-  private final List<Object> results = new CopyOnWriteArrayList<>();
-  private HttpServer partner;
-  private MeshCluster mesh;
+  final List<String> calls = new CopyOnWriteArrayList<>();
+  final List<Object> results = new CopyOnWriteArrayList<>();
+  HttpServer partner;
+  MeshCluster mesh;
 
   abstract String databaseSettings() throws Exception;
 
@@ -146,7 +138,7 @@ abstract class StepContract {
     return answers[Math.min(Collections.frequency(calls, script), answers.length) - 1];
   }
 
-  private Behavior<Desk> desk() {
+  Behavior<Desk> desk() {
     return Behaviors.receive(Desk.class)
         .onMessage(
             Reserve.class,
@@ -162,12 +154,12 @@ abstract class StepContract {
         .build();
   }
 
-  private static CompletionStage<String> reserve(ServiceClient<Desk> step, String item) {
+  static CompletionStage<String> reserve(ServiceClient<Desk> step, String item) {
     return step.askWithStatus(replyTo -> new Reserve(item, replyTo));
   }
 
   /** Starts a handler that fails after its first result, as if its node had crashed. */
-  private void submit(Function<ServiceClients, CompletionStage<?>> handler) {
+  void submit(Function<ServiceClients, CompletionStage<?>> handler) {
     handlers.put(
         "trip",
         clients ->
@@ -181,7 +173,7 @@ abstract class StepContract {
     Item.persist(mesh, "trip", Item.put("trip"));
   }
 
-  private void deliver(Function<ServiceClients, CompletionStage<?>> handler) {
+  void deliver(Function<ServiceClients, CompletionStage<?>> handler) {
     submit(handler);
     mesh.advanceThroughOutage(Duration.ofSeconds(12));
   }
@@ -212,22 +204,7 @@ abstract class StepContract {
     assertThat(calls).hasSize(attempts);
   }
 
-  @Tag("full")
-  @ParameterizedTest
-  @CsvSource({
-    "500-201, SUCCEEDED, 2",
-    "402-200, REJECTED, 1",
-    "429, NOT_STARTED, 3",
-    "429-500-429, UNKNOWN, 3"
-  })
-  void outcomeOfAnExternalStepIsFinal(String script, StepOutcome expected, int attempts) {
-    deliver(
-        clients -> StepOutcome.of(post(clients.external("partner").step("pay", THRICE), script)));
-    assertThat(results).containsExactly(expected, expected);
-    assertThat(calls).hasSize(attempts);
-  }
-
-  private static CompletionStage<ExternalReply> post(ExternalClient step, String script) {
+  static CompletionStage<ExternalReply> post(ExternalClient step, String script) {
     return step.send(
         "/" + script, request -> request.POST(HttpRequest.BodyPublishers.ofString("x")));
   }
@@ -242,86 +219,6 @@ abstract class StepContract {
                     reply ->
                         reply.status() + reply.text() + reply.header("booking").orElseThrow()));
     assertThat(results).containsExactly("201okb-1", "201okb-1");
-  }
-
-  @Tag("full")
-  @Test
-  void rejectionThatFailsTheHandlerIsEvaluatedAgain() {
-    deliver(clients -> reserve(clients.client(DESK).step("car"), "reject-ok"));
-    assertThat(results).containsExactly("b-2", "b-2");
-  }
-
-  @Tag("full")
-  @Test
-  void oneNameServesSeveralEntities() {
-    deliver(
-        clients ->
-            reserve(clients.client(ROOMS).step("room"), "a")
-                .thenCompose(first -> reserve(clients.client(ROOMS).step("room"), "b")));
-    assertThat(calls).containsExactly("a", "b");
-  }
-
-  @Tag("full")
-  @Test
-  void secondMessageWithTheSameNameParksTheKey() {
-    deliver(
-        clients ->
-            reserve(clients.client(DESK).step("car"), "a")
-                .thenCompose(first -> reserve(clients.client(DESK).step("car"), "b")));
-    assertThat(calls).containsExactly("a");
-    assertThat(get(mesh.node(0).consumers().parked("steps", 1)).toString())
-        .contains("'car' was already used");
-  }
-
-  @Tag("full")
-  @Test
-  void stepThatNeverStartedIsAbandonedAtItsDeadline() {
-    mesh.stub(DESK, desk());
-    StepLimit limit = StepLimit.until(mesh.clock().instant().plus(Duration.ofHours(1)));
-    deliver(clients -> StepOutcome.of(reserve(clients.client(DESK).step("car", limit), "fail")));
-    mesh.advanceThroughOutage(Duration.ofMinutes(55));
-    assertThat(results).isEmpty();
-    mesh.advanceThroughOutage(Duration.ofMinutes(10));
-    assertThat(results).containsExactly(StepOutcome.NOT_STARTED, StepOutcome.NOT_STARTED);
-  }
-
-  @Tag("full")
-  @Test
-  void limitThatIsAddedDuringAnOutageDoesNotClaimThatNothingStarted() {
-    deliver(
-        clients ->
-            calls.isEmpty()
-                ? reserve(clients.client(DESK).step("car"), "fail")
-                : StepOutcome.of(
-                    reserve(
-                        clients.client(DESK).step("car", StepLimit.until(Instant.EPOCH)), "fail")));
-    assertThat(results).containsExactly(StepOutcome.UNKNOWN, StepOutcome.UNKNOWN);
-  }
-
-  @Test
-  void lateReplyToAnEarlierDeliveryDoesNotChangeTheOutcome() {
-    var probe = mesh.stub(DESK);
-    List<CompletionStage<String>> attempts = new CopyOnWriteArrayList<>();
-    CompletableFuture<Done> crash = new CompletableFuture<>();
-    submit(
-        clients -> {
-          var call =
-              reserve(
-                  clients
-                      .client(DESK)
-                      .withDeadline(Duration.ofSeconds(30))
-                      .step("car", StepLimit.attempts(1)),
-                  "car");
-          attempts.add(call);
-          return attempts.size() == 1 ? crash : StepOutcome.of(call);
-        });
-    Reserve first = probe.expectMessageClass(Reserve.class, Duration.ofSeconds(30));
-    crash.completeExceptionally(
-        new IllegalStateException("The delivery ends while its call is in flight"));
-    mesh.awaitConsumers();
-    first.replyTo().tell(StatusReply.success("late"));
-    assertThat(results).containsExactly(StepOutcome.UNKNOWN, StepOutcome.UNKNOWN);
-    assertThat(Stages.failure(attempts.get(0)).code()).isEqualTo(FailureCode.STATE_UNAVAILABLE);
   }
 
   @Tag("full")
@@ -342,86 +239,6 @@ abstract class StepContract {
             reserve(clients.client(DESK).step("car"), "car")
                 .thenCombine(reserve(clients.client(DESK).step("car"), "car"), String::concat));
     assertThat(results).containsExactly("b-1b-1", "b-1b-1");
-  }
-
-  @Tag("full")
-  @Test
-  void limitAlsoCountsTheRepeatsOfAnIdempotentRequest() {
-    deliver(
-        clients ->
-            StepOutcome.of(
-                clients
-                    .external("partner")
-                    .step("pay", StepLimit.attempts(1))
-                    .send("/drop", request -> request.PUT(HttpRequest.BodyPublishers.noBody()))));
-    assertThat(results).containsExactly(StepOutcome.UNKNOWN, StepOutcome.UNKNOWN);
-    assertThat(calls).hasSize(1);
-  }
-
-  @Tag("full")
-  @Test
-  void rejectionOfALimitedStepIsFinalEvenIfItFailsTheHandler() {
-    deliver(clients -> reserve(clients.client(DESK).step("car", THRICE), "reject-ok"));
-    assertThat(calls).hasSize(1);
-  }
-
-  @Tag("full")
-  @Test
-  void combinedCallsHaveNoOutcome() {
-    var call = reserve(mesh.client(DESK).step("car", THRICE), "car");
-    assertThat(Stages.cause(StepOutcome.of(call.thenCompose(car -> call))))
-        .hasMessageContaining("the future of one call");
-  }
-
-  @Tag("full")
-  @Test
-  void limitOutsideADeliveryIsRefused() {
-    assertThat(Stages.failure(reserve(mesh.client(DESK).step("car", THRICE), "car")))
-        .hasMessageContaining("not part of a delivery");
-    assertThat(calls).isEmpty();
-  }
-
-  @Test
-  void transfersKeepTheTotalThroughOutages() {
-    duringOutages(
-        i ->
-            mesh.client(Funds.CONTRACT)
-                .<Done>ask(r -> new Funds.Send("from" + i, i == 0 ? "frozen" : "to" + i, 100, r)));
-    assertThat(total("from") + total("to")).isEqualTo(5000);
-    assertThat(total("from"))
-        .as("the refunds, of which one follows a rejection")
-        .isGreaterThan(100);
-  }
-
-  @Tag("full")
-  @Test
-  void outagesExposeTheSagaThatTimesOutWithAReminder() {
-    duringOutages(
-        i ->
-            mesh.client(Booking.CONTRACT)
-                .<Booking.Stage>ask(r -> new Booking.Place("from" + i, "to" + i, 100, r)));
-    assertThat(total("from") + total("to") - 25 * 100).isGreaterThan(5000);
-  }
-
-  private void duringOutages(IntFunction<CompletionStage<?>> transfer) {
-    SeededFaults faults =
-        mesh.injectFaults(
-            FaultPlan.seeded(2)
-                .withKinds(FaultKind.REPEATED_EVENT)
-                .withOutages(Duration.ofMinutes(20)));
-    try (faults) {
-      IntStream.range(0, 25).mapToObj(transfer).forEach(Stages::get);
-      mesh.advance(Duration.ofHours(1));
-
-      mesh.awaitConsumers();
-    }
-  }
-
-  private long total(String prefix) {
-    return IntStream.range(0, 25)
-        .mapToLong(
-            i -> get(mesh.client(Funds.CONTRACT).<Long>ask(r -> new Funds.Balance(prefix + i, r))))
-        .sum();
   }
 
   /** Pays out a withdrawn amount, and refunds it after a timeout that does not stop the payment. */
