@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Timeout;
     nodes = 5,
     config =
         """
-        actormesh.keyed.partitions = 20
         actormesh.services.cart {
           deadline = 60 s
           throttle { moving-calls = 100000, caller-in-flight = 100000 }
@@ -64,7 +63,7 @@ class CartNetworkPartitionTest {
    * too early would not affect any cart.
    */
   private static void awaitRebalanced(MeshNode node) {
-    // On a busy machine, each of about 16 moves is followed by a pause of up to 2 s.
+    // On a busy machine, each of about 50 moves is followed by a pause of up to 2 s.
     await()
         .atMost(TIMEOUT.multipliedBy(3))
         .untilAsserted(
@@ -75,7 +74,7 @@ class CartNetworkPartitionTest {
                         endpoint ->
                             HeldPartitions.parse(
                                 endpoint.labels().getOrDefault(HeldPartitions.LABEL, "")))
-                    .allMatch(held -> held.isPresent() && held.get().held().cardinality() == 4));
+                    .allMatch(held -> held.isPresent() && held.get().held().cardinality() >= 10));
   }
 
   @Tag("full")

@@ -137,7 +137,7 @@ public final class Deployment implements AutoCloseable {
             .jvm(libraries)
             .arguments(arguments.toArray(String[]::new))
             // Partitions move one at a time, so their number determines how long a drain takes.
-            .jvm("-Dactormesh.keyed.partitions=6", "-Dactormesh.state.connections=6")
+            .jvm("-Dactormesh.keyed.partitions=12", "-Dactormesh.state.connections=6")
             .env("MESH_PORT", Integer.toString(identity.port()))
             .env("MESH_POLICIES_DIR", files.directory().resolve(identity.name()).toString())
             .env("MESH_STATE_URL", databases.url())
