@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trains an application with a production configuration in its own JVM. */
-@Tag("full")
+@Tag("release")
 @StartsJvms
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class TrainingRunTest {

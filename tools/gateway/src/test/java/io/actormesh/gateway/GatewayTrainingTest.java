@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trains the gateway in its own JVM. */
-@Tag("full")
+@Tag("release")
 @StartsJvms
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class GatewayTrainingTest {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts real JVMs with valid and unusable files. */
-@Tag("full")
+@Tag("release")
 @StartsJvms
 class StartupCacheTest {
 

@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /** Trains a Spring Boot application in its own JVM. */
-@Tag("full")
+@Tag("release")
 @StartsJvms
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class SpringTrainingTest {
