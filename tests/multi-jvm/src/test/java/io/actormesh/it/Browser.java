@@ -9,7 +9,6 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Page.ScreenshotOptions;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
-import io.actormesh.test.Needs;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +20,6 @@ import java.util.TreeSet;
  * A session in the {@link SharedChromium}, in which each page has a fresh profile. Records the
  * errors and warnings of its pages and the hosts that they send requests to. Not thread-safe.
  */
-@Needs("chromium")
 final class Browser implements AutoCloseable {
 
   private static final Path SCREENSHOTS = Path.of("target", "pictures");

@@ -3,6 +3,7 @@ package io.actormesh.it;
 import com.microsoft.playwright.BrowserType.LaunchOptions;
 import com.microsoft.playwright.Playwright;
 import io.actormesh.test.InstalledServers;
+import io.actormesh.test.Needs;
 import io.actormesh.test.Prerequisites;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * process before any of them starts. The process also ends with the JVM, whose exit closes the
  * input of Playwright's driver.
  */
+@Needs("chromium")
 public final class SharedChromium implements BeforeAllCallback {
 
   private static final List<String> EXECUTABLES =

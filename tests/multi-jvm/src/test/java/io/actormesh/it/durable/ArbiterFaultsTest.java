@@ -43,7 +43,7 @@ class ArbiterFaultsTest {
   @Tag("full")
   @Test
   void oneOfThreeNodesContinuesAlone() throws Exception {
-    run(3, Fault.PARTITION);
+    run(3, Fault.PARTITION, Fault.PROMOTION);
   }
 
   private void run(int nodes, Fault... faults) throws Exception {
