@@ -1,6 +1,5 @@
-package io.actormesh.test.runner;
+package io.actormesh.test;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -87,22 +86,10 @@ class StaleOutputTest {
     assertThat(remainingOutput()).isEmpty();
   }
 
-  private List<String> remainingOutput() throws IOException, InterruptedException {
+  private List<String> remainingOutput() {
     String script =
         "set -euo pipefail; . \"$0/needs.sh\"; . \"$0/test-build.sh\"; remove_stale_output";
-    Path log = root.resolve("log");
-    Process bash =
-        new ProcessBuilder("bash", "-c", script, SCRIPTS.toString())
-            .directory(root.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    try {
-      assertThat(bash.waitFor(1, MINUTES)).isTrue();
-      assertThat(bash.exitValue()).as(Files.readString(log)).isZero();
-    } finally {
-      bash.destroyForcibly();
-    }
+    Program.of("bash", "-c", script, SCRIPTS.toString()).in(root).run().assertSuccess();
     return OUTPUT.stream().filter(file -> Files.exists(root.resolve(file))).toList();
   }
 
