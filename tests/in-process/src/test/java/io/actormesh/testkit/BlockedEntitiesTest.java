@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Tests the reports, the thread pools and the shutdown of a node with blocked entities. */
-@Tag("extended")
+@Tag("full")
 @Execution(CONCURRENT)
 class BlockedEntitiesTest {
 
@@ -87,7 +87,6 @@ class BlockedEntitiesTest {
     }
   }
 
-  @Tag("full")
   @Test
   void serviceThatUsesUpItsShareOfTheSharedPoolIsNamed() {
     try (MeshCluster mesh = start("services.carts.deadline = 60 s")) {
@@ -119,7 +118,6 @@ class BlockedEntitiesTest {
     }
   }
 
-  @Tag("full")
   @Test
   void drainInterruptsAHandlerThatOutlastsItsTimeout() {
     try (MeshCluster mesh = start("drain.patience = 1 s")) {
@@ -131,7 +129,6 @@ class BlockedEntitiesTest {
     }
   }
 
-  @Tag("full")
   @Test
   void embeddedNodeTerminatesWithoutAnEntityThatIgnoresTheInterrupt() {
     try (MeshCluster mesh = start("drain.patience = 1 s")) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the outcomes of local and remote calls that carry {@link AwkwardValues}. */
-@Tag("extended")
+@Tag("full")
 class CallParityTest {
 
   sealed interface Command {}
@@ -156,7 +156,6 @@ class CallParityTest {
     softly.assertAll();
   }
 
-  @Tag("full")
   @Test
   void unserializedLocalCallHasTheRemoteOutcomeOfLosslessValue() throws Exception {
     try (MeshCluster mesh = start(1, "actormesh-testkit.serialize-local-calls = off")) {
@@ -170,7 +169,6 @@ class CallParityTest {
     }
   }
 
-  @Tag("full")
   @Test
   void warnModeOnlyLogsValuesThatNeedOneNode() throws Exception {
     CapturedLogs log = CapturedLogs.of(LocalRoundTrips.class).start();

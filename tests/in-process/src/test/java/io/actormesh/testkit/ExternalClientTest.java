@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the responses, failures and retries of {@link ExternalClient}. */
-@Tag("extended")
+@Tag("full")
 class ExternalClientTest {
 
   private static final int WARM_UP_REQUESTS = 40;

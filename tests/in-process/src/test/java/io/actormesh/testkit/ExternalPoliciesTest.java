@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that policies, health checks and diagnostics apply to external services. */
-@Tag("extended")
+@Tag("full")
 class ExternalPoliciesTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -115,7 +115,6 @@ class ExternalPoliciesTest {
     assertThat(servers("split")).containsExactly("v1", "v2");
   }
 
-  @Tag("full")
   @Test
   void ejectsEndpointThatRespondsWithServerErrors() throws Exception {
     V2.status = 500;
@@ -143,7 +142,6 @@ class ExternalPoliciesTest {
     assertThat(V1.requests.get() + V2.requests.get()).isEqualTo(before + 3);
   }
 
-  @Tag("full")
   @Test
   void callingNodeAppliesAccessRulesLimitsAndFaults() {
     change("guarded", "access.rules = [{ deny = [anyone], operations = [DELETE] }]");
@@ -173,7 +171,6 @@ class ExternalPoliciesTest {
         .until(() -> failure(get("throttled")).detail().message().contains("(external.overload)"));
   }
 
-  @Tag("full")
   @Test
   void mirrorsIdempotentRequests() {
     change(
@@ -213,7 +210,6 @@ class ExternalPoliciesTest {
                     .contains("READY"));
   }
 
-  @Tag("full")
   @Test
   void diagnosticsShowExternalServices() throws Exception {
     assertThat(servers("shown")).isNotEmpty();
@@ -234,7 +230,6 @@ class ExternalPoliciesTest {
             "Failed to set up the external service misconfigured");
   }
 
-  @Tag("full")
   @Test
   void checkNamesTheFailingEndpointOfAProxiedServiceAndItsStatus() throws Exception {
     V2.status = 500;
@@ -264,7 +259,6 @@ class ExternalPoliciesTest {
     }
   }
 
-  @Tag("full")
   @Test
   void tapShowsCallsWithoutQuery() throws Exception {
     URI uri =

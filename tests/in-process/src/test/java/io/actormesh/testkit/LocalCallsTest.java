@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
     actormesh.services.spread.balance.locality.mode = off
     actormesh.services.default.balance.locality.mode = even
     """)
-@Tag("extended")
+@Tag("full")
 class LocalCallsTest {
   sealed interface Command {}
 

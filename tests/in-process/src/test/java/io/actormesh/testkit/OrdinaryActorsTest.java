@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs ordinary actors under load, which must behave in the mesh as in plain Pekko. */
-@Tag("extended")
+@Tag("full")
 @Execution(ExecutionMode.CONCURRENT)
 class OrdinaryActorsTest {
 
@@ -205,7 +205,6 @@ class OrdinaryActorsTest {
     assertThat(List.of(setups.get(), events.get())).containsOnly(1);
   }
 
-  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void jobsOnExecutorsAreSpreadAcrossThreeReplicas(Platform platform) {

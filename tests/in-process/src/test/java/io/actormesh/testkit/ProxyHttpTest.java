@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the ingress's routes to external HTTP services. */
-@Tag("extended")
+@Tag("full")
 class ProxyHttpTest {
 
   private static final String CONFIG =

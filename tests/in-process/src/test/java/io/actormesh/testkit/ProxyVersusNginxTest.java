@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sends the same requests to a web application through the ingress and through nginx. */
-@Tag("extended")
+@Tag("full")
 @Needs("proxies")
 class ProxyVersusNginxTest {
 

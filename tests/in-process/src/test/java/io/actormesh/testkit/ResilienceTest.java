@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
           greeter.retry { budget = 0, per-second = 0 }
         }
         """)
-@Tag("extended")
+@Tag("full")
 class ResilienceTest {
 
   private static final int CALLER = 3;

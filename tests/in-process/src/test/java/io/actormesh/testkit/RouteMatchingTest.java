@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the conditions and the precedence of routes, which follow the Kubernetes Gateway API. */
-@Tag("extended")
+@Tag("full")
 class RouteMatchingTest {
 
   private static RouteFixture gateway;

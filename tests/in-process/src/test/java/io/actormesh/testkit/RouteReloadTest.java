@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("extended")
+@Tag("full")
 class RouteReloadTest {
 
   private static RouteFixture gateway;

@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * over a link from node 1.
  */
 @MeshTest(nodes = 2, config = "actormesh.drain { quiet-period = 0 s, stream-patience = 500 ms }")
-@Tag("extended")
+@Tag("full")
 class StreamsTest {
 
   private static ActorTestKit kit;

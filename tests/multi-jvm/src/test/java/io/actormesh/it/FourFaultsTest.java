@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  */
 @SuppressWarnings("SameNameButDifferent") // Two versions of the protocol use the same type names.
 @MeshTest(nodes = 2)
-@Tag("extended")
+@Tag("full")
 class FourFaultsTest {
 
   /** The hosting node's version of the protocol. */

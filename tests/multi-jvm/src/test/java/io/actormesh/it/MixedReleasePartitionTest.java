@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * The only seed node forms the mesh, so it is the oldest member and runs the singleton.
  */
 @JvmMeshTest(value = Beacon.class, seeds = 1)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class MixedReleasePartitionTest {
 
@@ -34,7 +34,6 @@ class MixedReleasePartitionTest {
     isolateHost(mesh, THIS_BUILD, release.jvmOptionsFor(Beacon.class));
   }
 
-  @Tag("full")
   @Test
   @UsesRelease
   void isolatedHostOfPreviousReleaseIsReplacedWithoutOverlap(JvmMesh mesh, EarlierRelease release) {

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
  * place where limits are enforced: service instances, the ingress, callers and streams.
  */
 @JvmMeshTest(value = Counter.Node.class, seeds = 1)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class OverloadedMeshTest {
 
@@ -141,7 +141,6 @@ class OverloadedMeshTest {
     }
   }
 
-  @Tag("full")
   @Test
   void overloadOfLastServiceInChainIsShedAtIngress() {
     URI ingress = nodes.get(0).uri("/first-hop/pass");
@@ -245,7 +244,6 @@ class OverloadedMeshTest {
         + (response.headers().firstValue("Retry-After").isPresent() ? ", with Retry-After" : "");
   }
 
-  @Tag("full")
   @Test
   void ingressEnforcesMaxInFlight() {
     URI ingress = nodes.get(1).uri("/calm-counter/serve");
@@ -260,7 +258,6 @@ class OverloadedMeshTest {
                     .anyMatch("503 MESH-INGRESS-LIMIT, with Retry-After"::equals));
   }
 
-  @Tag("full")
   @Test
   void callerEnforcesInFlightLimitAndStreamStaysBelowIt() throws Exception {
     ServiceClient<Counter.Command> counter = driver.asService().client(Counter.CALM);

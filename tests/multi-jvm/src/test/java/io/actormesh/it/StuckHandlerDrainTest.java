@@ -31,7 +31,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @JvmMeshTest(value = StuckHandlerNode.class, seeds = 4)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
+@Tag("full")
 @StartsJvms
 class StuckHandlerDrainTest {
 
@@ -55,14 +55,12 @@ class StuckHandlerDrainTest {
     drainStuckNode(mesh, "keyed", 255, mesh.node("second").jvm(SHORT_PATIENCE));
   }
 
-  @Tag("full")
   @Test
   @Order(1)
   void nodeAbandonsAStatelessHandlerAndLeavesNormally(JvmMesh mesh) throws Exception {
     drainStuckNode(mesh, "stateless", 143, mesh.node("third"));
   }
 
-  @Tag("full")
   @Test
   @Order(2)
   void nodeAbandonsASingletonAndAnotherNodeTakesOverAfterItsExit(JvmMesh mesh) throws Exception {

@@ -39,7 +39,7 @@ import org.reactivestreams.tck.TestEnvironment;
  * <p>Rule 3.13 is omitted. It concerns the subscriber, which only Pekko's sink references, and its
  * test forces a full garbage collection that pauses all other tests in the JVM.
  */
-@Tag("extended")
+@Tag("full")
 class ReactiveStreamsTckTest {
 
   @RegisterExtension static final Streams STREAMS = new Streams();

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * calls to the last. The last service is healthy for 10 seconds and then fails for 20 seconds, in
  * virtual time.
  */
-@Tag("extended")
+@Tag("full")
 @OptimizingJvm
 class NestedRetryTest {
 
@@ -52,7 +52,6 @@ class NestedRetryTest {
     KIT.shutdownTestKit();
   }
 
-  @Tag("full")
   @ParameterizedTest
   @CsvSource({"5000, FAILED", "500, STOPPED", "500, QUEUE_FULL", "500, INSTANCE_GONE"})
   void retriesIncreaseLoadOnFailingServiceByAtMost20Percent(

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests how the ingress handles malformed and ambiguous HTTP/1.1 requests, such as those used for
  * request smuggling.
  */
-@Tag("extended")
+@Tag("full")
 class HostileRequestsTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -110,7 +110,6 @@ class HostileRequestsTest {
     assertRejected(400, post(headers.replace("|", "\r\n") + "\r\n\r\n") + ONE_CHUNK);
   }
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -140,7 +139,6 @@ class HostileRequestsTest {
     assertRejected(400, post(CHUNKED) + extension + "\r\n" + BODY + "\r\n0\r\n\r\n");
   }
 
-  @Tag("full")
   @Test
   void rejectsTwoGibibyteChunkWithoutReadingItCompletely() throws Exception {
     assertRejected(413, post(CHUNKED) + "7fffffff\r\n" + BODY.repeat(10_000));
@@ -176,7 +174,6 @@ class HostileRequestsTest {
     assertRejected(status, head.replace("^", "\r\n") + "\r\n\r\n");
   }
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"\u0016\u0003\u0001\u0002\0\u0001", "\u0080\u00ff\0\u0001", "\r\n\r\n"})
   void rejectsNonHttpBytes(String bytes) throws Exception {
@@ -207,7 +204,6 @@ class HostileRequestsTest {
     assertThat(ingress.gateway.messages).hasSize(2);
   }
 
-  @Tag("full")
   @Test
   void closesHttp10ConnectionAfterOneRequest() throws Exception {
     try (RawHttp client = new RawHttp(ingress.ingress.port())) {
@@ -235,7 +231,6 @@ class HostileRequestsTest {
     }
   }
 
-  @Tag("full")
   @Test
   void pipelinedRequestWaitsForPreviousResponse() throws Exception {
     CompletableFuture<Object> reply = new CompletableFuture<>();
@@ -284,7 +279,6 @@ class HostileRequestsTest {
         .until(() -> ingress.ingress.connections() == 0);
   }
 
-  @Tag("full")
   @Test
   void disconnectBeforeResponseLeaksNothing() throws Exception {
     CompletableFuture<Object> reply = new CompletableFuture<>();
@@ -297,7 +291,6 @@ class HostileRequestsTest {
     reply.complete(new Shop.Order(1, List.of()));
   }
 
-  @Tag("full")
   @Test
   void disconnectDuringLargeResponseDoesNotAffectOtherClients() throws Exception {
     ingress.gateway.respondWith(

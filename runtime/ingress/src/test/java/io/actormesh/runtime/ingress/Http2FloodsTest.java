@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that the ingress closes abusive HTTP/2 connections while it continues to serve well-behaved
  * clients.
  */
-@Tag("extended")
+@Tag("full")
 class Http2FloodsTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -164,7 +164,6 @@ class Http2FloodsTest {
    * Sends as many control frames per response as real clients do. The connection must stay open,
    * although the total is several times the burst limit for control frames.
    */
-  @Tag("full")
   @Test
   void allowsWindowUpdatesAndPingsInProportionToResponses() throws Exception {
     try (RawHttp2 client = new RawHttp2(ingress.ingress.port())) {
@@ -193,7 +192,6 @@ class Http2FloodsTest {
   }
 
   /** Sends an HPACK bomb: 16,000 one-byte references to a 100-byte header in the dynamic table. */
-  @Tag("full")
   @Test
   void rejectsHeadersThatDecompressToMegabytes() throws Exception {
     ByteArrayOutputStream block = new ByteArrayOutputStream();
@@ -228,7 +226,6 @@ class Http2FloodsTest {
     }
   }
 
-  @Tag("full")
   @Test
   void timesOutBodiesThatNeverArrive() throws Exception {
     try (RawHttp2 attacker = new RawHttp2(ingress.ingress.port())) {

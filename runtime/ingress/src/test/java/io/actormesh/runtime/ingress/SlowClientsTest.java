@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the ingress disconnects slow or idle clients while it continues to serve other
  * clients.
  */
-@Tag("extended")
+@Tag("full")
 public class SlowClientsTest {
 
   private static final String GET = "GET /orders/1 HTTP/1.1\r\nHost: a\r\n\r\n";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests nodes whose class path excludes the ingress, the admin module and all HTTP libraries. */
-@Tag("extended")
+@Tag("full")
 class ExcludedModulesTest {
 
   private static final Pattern EXCLUDED =
@@ -25,7 +25,6 @@ class ExcludedModulesTest {
   @TempDir private Path folder;
 
   @Test
-  @Tag("full")
   void nodeWithoutHttpServesCallsAndShutsDown() {
     String output = run(Map.of("MESH_PORT", "0"), 0);
     assertThat(output).contains("Hello, Ann! Admin port: 0", "/metrics are disabled", "drained in");

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Connects with the same URLs as {@code psql}, to a server with TLS 1.2 and to one without TLS. */
-@Tag("extended")
+@Tag("full")
 class PsqlComparisonTest {
 
   private static final String SESSION =

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a source whose new consumer or subscriber cannot register at first. */
-@Tag("extended")
+@Tag("full")
 class RegistrationTest {
   private static final ServiceContract<Write> SOURCE = Notebooks.contract(Notebooks.FUNCTIONS);
 

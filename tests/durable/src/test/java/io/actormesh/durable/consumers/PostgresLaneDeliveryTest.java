@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Runs {@link LaneDeliveryContract} on PostgreSQL, and adds the tests of lanes whose logic is the
  * same on all databases.
  */
-@Tag("extended")
+@Tag("full")
 class PostgresLaneDeliveryTest extends LaneDeliveryContract {
 
   private @Nullable PostgresDatabase database;

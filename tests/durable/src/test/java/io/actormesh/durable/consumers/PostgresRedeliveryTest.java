@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs {@link RedeliveryContract} on PostgreSQL, and adds the tests of redeliveries whose logic is
  * the same on all databases.
  */
-@Tag("extended")
+@Tag("full")
 class PostgresRedeliveryTest extends RedeliveryContract {
 
   private @Nullable PostgresDatabase database;
@@ -56,7 +56,6 @@ class PostgresRedeliveryTest extends RedeliveryContract {
     get(book(mesh.client(WALLETS), id, "top-up", 100));
   }
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"unnamed", "step", "key", "teller"})
   void reorderedCallsTakeEffectOnce(String style) {
@@ -65,7 +64,6 @@ class PostgresRedeliveryTest extends RedeliveryContract {
     assertThat(settled().balance()).isEqualTo(111);
   }
 
-  @Tag("full")
   @Test
   void stepsMayBeAddedAndOmitted() {
     deliver(failingAfter(books("step", 5, 100)), books("step", 1, 100));
@@ -86,7 +84,6 @@ class PostgresRedeliveryTest extends RedeliveryContract {
     assertThat(settled().balance()).isEqualTo(101);
   }
 
-  @Tag("full")
   @Test
   void changedMessageCanTakeOverAPosition() {
     deliver(
@@ -96,7 +93,6 @@ class PostgresRedeliveryTest extends RedeliveryContract {
     assertThat(settled().balance()).isEqualTo(100);
   }
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"unnamed", "step", "key", "teller"})
   void rejectionFromWhichTheHandlerRecoveredIsReplayed(String style) {
@@ -115,7 +111,6 @@ class PostgresRedeliveryTest extends RedeliveryContract {
     assertThat(settled()).isEqualTo(new Wallet.Statement(100, List.of("declined", "top-up")));
   }
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"unnamed", "step", "key", "teller"})
   void errorReplyParksTheKeyAndIsEvaluatedAgain(String style) {
@@ -131,7 +126,6 @@ class PostgresRedeliveryTest extends RedeliveryContract {
     assertThat(settled().balance()).isEqualTo(70);
   }
 
-  @Tag("full")
   @Test
   void operatorCanHaveAHiddenRejectionEvaluatedAgain() {
     deliver(
@@ -159,7 +153,6 @@ class PostgresRedeliveryTest extends RedeliveryContract {
     assertThat(settled().notes()).containsExactly("notice");
   }
 
-  @Tag("full")
   @Test
   void rejectionThatFailsASubscriberIsEvaluatedAgain() {
     deliver(publishes(-30));
@@ -180,7 +173,6 @@ class PostgresRedeliveryTest extends RedeliveryContract {
         .until(() -> get(mesh.node(0).consumers().skip("wallets-from-notices", id, 1)));
   }
 
-  @Tag("full")
   @Test
   void keyBelongsToTheIdentityOfTheBoundRequest() {
     assertThat(
@@ -189,7 +181,6 @@ class PostgresRedeliveryTest extends RedeliveryContract {
         .containsExactly(1L, 2L, 3L, 1L, 2L, 3L);
   }
 
-  @Tag("full")
   @Test
   void requiredKeyIsEnforcedAndAReplayIsMarked() {
     for (MeshNode node : mesh.nodes()) {
@@ -210,7 +201,6 @@ class PostgresRedeliveryTest extends RedeliveryContract {
     }
   }
 
-  @Tag("full")
   @Test
   void redeliveryDoesNotWriteErasedDataAgain() {
     deliver(failingAfter(books("unnamed", 5)));
@@ -222,7 +212,6 @@ class PostgresRedeliveryTest extends RedeliveryContract {
     assertThat(wallet().notes()).isEmpty();
   }
 
-  @Tag("full")
   @Test
   void pausedConsumerCanRedeliverAKey() throws Exception {
     deliver(books("step", 100));
@@ -242,7 +231,6 @@ class PostgresRedeliveryTest extends RedeliveryContract {
     assertThat(settled().balance()).isEqualTo(214);
   }
 
-  @Tag("full")
   @Test
   void explicitKeyTakesOverAnUnnamedCall() {
     deliver(failingAfter(books("unnamed", 5)), books("key", 5));
@@ -260,7 +248,6 @@ class PostgresRedeliveryTest extends RedeliveryContract {
     assertThat(wallet().balance()).isEqualTo(5);
   }
 
-  @Tag("full")
   @Test
   void rejectionThatTheHandlerCompensatedAndRethrewIsReplayed() {
     Attempt pay =

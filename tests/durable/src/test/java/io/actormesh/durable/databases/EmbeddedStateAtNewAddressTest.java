@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("extended")
+@Tag("full")
 class EmbeddedStateAtNewAddressTest {
 
   private final int port = UnusedPorts.next();

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests operational scenarios such as slow writes, schema setup and password rotation. Each test
  * uses its own database. The server is private, because one test changes its authentication rules.
  */
-@Tag("extended")
+@Tag("full")
 class PostgresOperationsTest {
 
   private static PostgresServer server;
@@ -82,7 +82,6 @@ class PostgresOperationsTest {
     }
   }
 
-  @Tag("full")
   @Test
   void curlDoesNotRetryWriteThatMissedItsDeadline() throws Exception {
     String url = create("late_write");
@@ -112,7 +111,6 @@ class PostgresOperationsTest {
     }
   }
 
-  @Tag("full")
   @Test
   void nodeWaitsForMissingDatabaseAndThenCreatesTables() throws Exception {
     CompletableFuture<Diaries> starting =
@@ -129,7 +127,6 @@ class PostgresOperationsTest {
     }
   }
 
-  @Tag("full")
   @Test
   void aNewNodeWithReadOnlyConnectionsIsNotReady() throws Exception {
     String url = create("readonly");
@@ -145,7 +142,6 @@ class PostgresOperationsTest {
     }
   }
 
-  @Tag("full")
   @Test
   void allTablesAreCreatedInTheSchemaOfTheConnection() throws Exception {
     String url = create("schemas");
@@ -159,7 +155,6 @@ class PostgresOperationsTest {
     assertThat(Sql.count(url, "sales.event_tag")).isPositive();
   }
 
-  @Tag("full")
   @Test
   void theScriptRunsInOneTransaction() throws Exception {
     String url = create("migrated");
@@ -169,7 +164,6 @@ class PostgresOperationsTest {
     assertThat(Sql.count(url, "actormesh_reminder")).isZero();
   }
 
-  @Tag("full")
   @Test
   void aRotatedPasswordIsReadFromItsFileAndNoCallerSeesTheUser(@TempDir Path folder)
       throws Exception {
@@ -206,7 +200,6 @@ class PostgresOperationsTest {
     }
   }
 
-  @Tag("full")
   @Test
   void twoMeshesThatHaveMissedEachOtherAreReported() throws Exception {
     String url = create("twice");
@@ -227,7 +220,6 @@ class PostgresOperationsTest {
     }
   }
 
-  @Tag("full")
   @Test
   void aNodeThatDoesNotHostTheServiceReadsItsEventsAndWarmUpsLeaveNoGap() throws Exception {
     String url = create("tagged");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests two nodes that store carts in a real PostgreSQL. */
-@Tag("extended")
+@Tag("full")
 class PostgresTest {
 
   private static PostgresServer database;
@@ -91,7 +91,6 @@ class PostgresTest {
     assertThat(database.count("event_journal where persistence_id = 'cart|away'")).isEqualTo(6);
   }
 
-  @Tag("full")
   @Test
   void conflictingWriteIsRejectedAndNextActorRecoversAllEvents() throws Exception {
     addAndWait("fenced");
@@ -114,7 +113,6 @@ class PostgresTest {
     assertThat(addAndWait("fenced")).isEqualTo(new Contents(Map.of("tea", 4), 4));
   }
 
-  @Tag("full")
   @Test
   void repeatedSnapshotReadFailuresDoNotAffectOtherCarts() throws Exception {
     database.execute(
@@ -136,7 +134,6 @@ class PostgresTest {
     assertThat(addAndWait("beside-bad").changes()).isEqualTo(1);
   }
 
-  @Tag("full")
   @Test
   void unreadableEventFailsOnlyItsCartAndReportsReason() throws Exception {
     addAndWait("unreadable");

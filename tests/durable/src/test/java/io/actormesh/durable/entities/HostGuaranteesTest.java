@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests each guarantee of the service host with every kind of behavior and every placement. */
-@Tag("extended")
+@Tag("full")
 class HostGuaranteesTest {
 
   private static final String KEY = "k";
@@ -153,7 +153,6 @@ class HostGuaranteesTest {
     assertThat(service.store().labels()).containsSequence(users);
   }
 
-  @Tag("full")
   @ParameterizedTest
   @MethodSource("keyed")
   void theCommandThatWaitsForRecoveryRunsWithItsOwnContext(Service service) {
@@ -161,7 +160,6 @@ class HostGuaranteesTest {
         .isEqualTo("ann");
   }
 
-  @Tag("full")
   @ParameterizedTest
   @MethodSource("all")
   void commandsThatTheBehaviorStashedKeepTheirOwnRequest(Service service) {
@@ -176,7 +174,6 @@ class HostGuaranteesTest {
     assertThat(get(whoAmI.get())).isEqualTo("ann");
   }
 
-  @Tag("full")
   @ParameterizedTest
   @MethodSource("all")
   void aCommandThatExpiresBeforeItStartsDoesNotRun(Service service) {
@@ -192,7 +189,6 @@ class HostGuaranteesTest {
     assertThat(service.store().labels()).endsWith("last").doesNotContain("expired");
   }
 
-  @Tag("full")
   @ParameterizedTest
   @MethodSource("all")
   void everyAcceptedOneWayMessageRuns(Service service) {
@@ -213,7 +209,6 @@ class HostGuaranteesTest {
     assertThat(service.store().labels()).filteredOn("one-way"::equals).hasSize(accepted);
   }
 
-  @Tag("full")
   @ParameterizedTest
   @MethodSource("all")
   void anUnhandledCommandFailsItsCall(Service service) {
@@ -223,7 +218,6 @@ class HostGuaranteesTest {
     assertThat(failure.code()).isEqualTo(FailureCode.UNHANDLED);
   }
 
-  @Tag("full")
   @ParameterizedTest
   @MethodSource("all")
   void aFailedWriteFailsItsCallWithTheCause(Service service) {
@@ -234,7 +228,6 @@ class HostGuaranteesTest {
     await().atMost(30, SECONDS).until(() -> succeeds(write(as("ann", service), "afterwards")));
   }
 
-  @Tag("full")
   @ParameterizedTest
   @MethodSource("supervised")
   void aSupervisedExceptionFailsItsCallAndTheNextCallWaitsForRecovery(Service service) {
@@ -247,7 +240,6 @@ class HostGuaranteesTest {
     assertThat(get(write(as("bob", service), "afterwards"))).isEqualTo("bob");
   }
 
-  @Tag("full")
   @ParameterizedTest
   @MethodSource("keyedAndPersistent")
   void aFailedRecoveryFailsTheWaitingCallAsNotStarted(Service service) {
@@ -264,7 +256,6 @@ class HostGuaranteesTest {
     await().atMost(30, SECONDS).until(() -> succeeds(call.get()));
   }
 
-  @Tag("full")
   @ParameterizedTest
   @MethodSource("keyed")
   void passivationWaitsForAcceptedMessages(Service service) {

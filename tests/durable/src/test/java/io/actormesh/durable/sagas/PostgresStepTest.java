@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Runs {@link StepContract} on PostgreSQL, and adds the tests of steps whose logic is the same on
  * all databases.
  */
-@Tag("extended")
+@Tag("full")
 class PostgresStepTest extends StepContract {
 
   private @Nullable PostgresDatabase database;
@@ -49,7 +49,6 @@ class PostgresStepTest extends StepContract {
     requireNonNull(database).close();
   }
 
-  @Tag("full")
   @ParameterizedTest
   @CsvSource({
     "500-201, SUCCEEDED, 2",
@@ -64,14 +63,12 @@ class PostgresStepTest extends StepContract {
     assertThat(calls).hasSize(attempts);
   }
 
-  @Tag("full")
   @Test
   void rejectionThatFailsTheHandlerIsEvaluatedAgain() {
     deliver(clients -> reserve(clients.client(DESK).step("car"), "reject-ok"));
     assertThat(results).containsExactly("b-2", "b-2");
   }
 
-  @Tag("full")
   @Test
   void oneNameServesSeveralEntities() {
     deliver(
@@ -81,7 +78,6 @@ class PostgresStepTest extends StepContract {
     assertThat(calls).containsExactly("a", "b");
   }
 
-  @Tag("full")
   @Test
   void secondMessageWithTheSameNameParksTheKey() {
     deliver(
@@ -93,7 +89,6 @@ class PostgresStepTest extends StepContract {
         .contains("'car' was already used");
   }
 
-  @Tag("full")
   @Test
   void stepThatNeverStartedIsAbandonedAtItsDeadline() {
     mesh.stub(DESK, desk());
@@ -105,7 +100,6 @@ class PostgresStepTest extends StepContract {
     assertThat(results).containsExactly(StepOutcome.NOT_STARTED, StepOutcome.NOT_STARTED);
   }
 
-  @Tag("full")
   @Test
   void limitThatIsAddedDuringAnOutageDoesNotClaimThatNothingStarted() {
     deliver(
@@ -144,7 +138,6 @@ class PostgresStepTest extends StepContract {
     assertThat(Stages.failure(attempts.get(0)).code()).isEqualTo(FailureCode.STATE_UNAVAILABLE);
   }
 
-  @Tag("full")
   @Test
   void limitAlsoCountsTheRepeatsOfAnIdempotentRequest() {
     deliver(
@@ -158,14 +151,12 @@ class PostgresStepTest extends StepContract {
     assertThat(calls).hasSize(1);
   }
 
-  @Tag("full")
   @Test
   void rejectionOfALimitedStepIsFinalEvenIfItFailsTheHandler() {
     deliver(clients -> reserve(clients.client(DESK).step("car", THRICE), "reject-ok"));
     assertThat(calls).hasSize(1);
   }
 
-  @Tag("full")
   @Test
   void combinedCallsHaveNoOutcome() {
     var call = reserve(mesh.client(DESK).step("car", THRICE), "car");
@@ -173,7 +164,6 @@ class PostgresStepTest extends StepContract {
         .hasMessageContaining("the future of one call");
   }
 
-  @Tag("full")
   @Test
   void limitOutsideADeliveryIsRefused() {
     assertThat(Stages.failure(reserve(mesh.client(DESK).step("car", THRICE), "car")))
@@ -193,7 +183,6 @@ class PostgresStepTest extends StepContract {
         .isGreaterThan(100);
   }
 
-  @Tag("full")
   @Test
   void outagesExposeTheSagaThatTimesOutWithAReminder() {
     duringOutages(

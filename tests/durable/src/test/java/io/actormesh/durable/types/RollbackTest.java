@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deploys a release that adds a field to the state, rolls it back, and deploys it again. */
-@Tag("extended")
+@Tag("full")
 class RollbackTest {
 
   @Test

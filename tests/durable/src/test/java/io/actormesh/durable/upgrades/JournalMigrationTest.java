@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows docs/coming-from-pekko.md, including each rollback. */
-@Tag("extended")
+@Tag("full")
 class JournalMigrationTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -104,7 +104,6 @@ class JournalMigrationTest {
     migrate();
   }
 
-  @Tag("full")
   @Test
   void postgresql() throws Exception {
     try (PostgresDatabase database = PostgresDatabase.create()) {
@@ -114,7 +113,6 @@ class JournalMigrationTest {
     }
   }
 
-  @Tag("full")
   @Test
   void everyKeyThatTheStoreSetsHasRule() {
     for (String database :

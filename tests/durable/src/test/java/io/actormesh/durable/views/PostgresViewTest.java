@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs with {@code create-tables = off}, on tables from the printed script. */
-@Tag("extended")
+@Tag("full")
 class PostgresViewTest extends ViewContract {
 
   private static PostgresServer database;

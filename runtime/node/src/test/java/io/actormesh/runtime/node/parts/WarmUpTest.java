@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the warm-up, in which a node serves synthetic requests before it becomes ready. */
-@Tag("extended")
+@Tag("full")
 class WarmUpTest {
 
   @RegisterExtension final CapturedLogs log = CapturedLogs.of(WarmUp.class);
