@@ -11,8 +11,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Runs transfers through the faults of {@link ArbiterRun}. Every acknowledged transfer must be
@@ -23,7 +21,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("extended")
 @StartsJvms
 @MostlyWaits
-@Execution(ExecutionMode.CONCURRENT)
 @Needs({"iproute2", "nftables"})
 class ArbiterFaultsTest {
 

@@ -77,7 +77,6 @@ final class Namespaces {
     }
   }
 
-  /** Prints with a single call, so that the logs of concurrent tests do not interleave. */
   private static void printLogs(String title, Path folder) throws IOException {
     StringBuilder text = new StringBuilder();
     try (DirectoryStream<Path> logs = Files.newDirectoryStream(folder, "*.log")) {

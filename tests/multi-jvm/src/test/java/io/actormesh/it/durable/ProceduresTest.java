@@ -11,8 +11,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Tests that new processes take over a mesh with an arbiter. They have new addresses, and the
@@ -23,7 +21,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("extended")
 @StartsJvms
 @MostlyWaits
-@Execution(ExecutionMode.CONCURRENT)
 @Needs({"iproute2", "nftables"})
 class ProceduresTest {
 

@@ -13,8 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Tests that a stray or unreachable process does not harm a mesh with an arbiter. {@code
@@ -24,7 +22,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("extended")
 @StartsJvms
 @MostlyWaits
-@Execution(ExecutionMode.CONCURRENT)
 @Needs({"iproute2", "nftables"})
 class StrayProcessTest {
 
