@@ -13,6 +13,7 @@ import io.actormesh.it.workloads.SingletonWorkload;
 import io.actormesh.it.workloads.TransferWorkload;
 import io.actormesh.it.workloads.WorkflowWorkload;
 import io.actormesh.test.EarlierRelease;
+import io.actormesh.test.RunsAlone;
 import io.actormesh.test.StartsJvms;
 import io.actormesh.test.Tier;
 import io.actormesh.test.UsesRelease;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("extended")
 @StartsJvms
+@RunsAlone
 // Every wait has its own timeout. This limit only has to allow for many rounds.
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class FaultScheduleTest {

@@ -27,9 +27,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * The main class, which {@code ./test} starts in the repository's root after the build. One lane
- * runs the multi-JVM queue, another begins with the meshes that mostly wait, and the rest of their
- * time and the other lanes go to the light tests.
+ * The main class, which {@code ./test} starts in the repository's root after the build. It begins
+ * with the classes that run alone. One lane then runs the multi-JVM queue, another begins with the
+ * meshes that mostly wait, and the rest of their time and the other lanes go to the light tests.
  *
  * <p>The system property {@code test.only} restricts the run to the classes that {@link
  * TestSources#testsMatching} returns. {@code test.modules} and {@code test.run} replace the
@@ -117,9 +117,11 @@ public final class SuiteRunner {
   }
 
   private boolean run() throws IOException, InterruptedException, ExecutionException {
+    Lane first = lane(0);
+    first.drain(schedule(Workload.ALONE));
     Schedule light = schedule(Workload.LIGHT);
     List<Callable<Duration>> lanes = new ArrayList<>();
-    lanes.add(queueThenLight(lane(0), schedule(Workload.QUEUE), light));
+    lanes.add(queueThenLight(first, schedule(Workload.QUEUE), light));
     lanes.add(queueThenLight(lane(1), schedule(Workload.WAITING), light));
     for (int number = 2; number < LANES; number++) {
       Lane lane = lane(number);

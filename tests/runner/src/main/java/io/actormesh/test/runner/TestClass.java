@@ -16,6 +16,9 @@ record TestClass(TestModule module, String name, TestJvm jvm, Set<String> tags) 
   /** The tag of {@code @MostlyWaits}, whose classes form a second queue in the full suite. */
   static final String MOSTLY_WAITS = "mostly-waits";
 
+  /** The tag of {@code @RunsAlone}, whose classes run before the other lanes start. */
+  static final String RUNS_ALONE = "runs-alone";
+
   /** The tag of {@code @ModuleJvm}, whose classes do not share a JVM with other modules. */
   static final String MODULE_JVM = "module-jvm";
 

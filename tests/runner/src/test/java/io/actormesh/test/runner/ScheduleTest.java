@@ -69,6 +69,14 @@ class ScheduleTest {
     assertThat(Workload.of(Fixtures.testClass("a/Unit"), all)).isEqualTo(Workload.LIGHT);
   }
 
+  @Test
+  void meshThatRunsAloneLeavesTheQueue() {
+    TestClass mesh = Fixtures.testClass("a/Mesh", TestClass.STARTS_JVMS, TestClass.RUNS_ALONE);
+
+    assertThat(Workload.of(mesh, Suite.named("ci", OptionalLong.empty())))
+        .isEqualTo(Workload.ALONE);
+  }
+
   private static Schedule schedule(String... durations) {
     return Schedule.longestFirst(
         Stream.of(durations).map(line -> Fixtures.testClass(line.split(" ", -1)[0])).toList(),
