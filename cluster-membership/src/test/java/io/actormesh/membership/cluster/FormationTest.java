@@ -52,7 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests cluster formation and joining through seed nodes. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("extended")
+@Tag("full")
 class FormationTest {
 
   /** The resource lock that prevents CPU-intensive tests from running concurrently. */
@@ -91,7 +91,6 @@ class FormationTest {
         .allSatisfy(m -> await().atMost(TIMEOUT).until(() -> countEntries(m) == 5));
   }
 
-  @Tag("full")
   @Test
   void nodeReportsTriedSeedsAndStopsWhenNoSeedResponds() {
     HostPort closedPort = new HostPort("127.0.0.1", 1);
@@ -111,7 +110,6 @@ class FormationTest {
         .contains(CoordinatedShutdown.clusterJoinUnsuccessfulReason());
   }
 
-  @Tag("full")
   @Test
   void firstSeedDoesNotFormClusterWhileAnotherSeedIsUnresponsive() throws IOException {
     try (ServerSocket busy = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
@@ -128,7 +126,6 @@ class FormationTest {
     }
   }
 
-  @Tag("full")
   @Test
   void firstSeedFormsClusterImmediatelyIfOtherSeedsAreAbsent() {
     TestNode first = node("first");
@@ -137,7 +134,6 @@ class FormationTest {
         .hasSize(1);
   }
 
-  @Tag("full")
   @Test
   void joinOnlyNodeDoesNotFormClusterAsFirstSeed() {
     TestNode alone = node("alone");
@@ -206,7 +202,6 @@ class FormationTest {
                     .containsOnlyKeys(first.address.toString()));
   }
 
-  @Tag("full")
   @Test
   void newNodeDoesNotJoinWhileOneMemberIgnoresItsProbes() {
     TestNode first = node("first");
@@ -236,7 +231,6 @@ class FormationTest {
     assertThat(mesh.view().members()).hasSize(2);
   }
 
-  @Tag("full")
   @Test
   void failedSaveOfMemberListIsReportedAndRepeated(@TempDir Path folder) throws IOException {
     // A failed save deletes its temporary file, which succeeds for an empty directory.
@@ -262,7 +256,6 @@ class FormationTest {
     return new FormationSettings(method, TIMEOUT, Duration.ofMillis(500));
   }
 
-  @Tag("full")
   @Test
   void joinFailureReportsLookupError() {
     FormationMethod broken = new FailingCatalog();
@@ -271,7 +264,6 @@ class FormationTest {
     assertThat(failure.tried()).isEmpty();
   }
 
-  @Tag("full")
   @Test
   void joinFailsWhenNodeStopsWhileJoining() {
     TestNode node = node("impatient");
@@ -281,7 +273,6 @@ class FormationTest {
     assertThat(failureOf(join)).hasMessageContaining("stopped while joining");
   }
 
-  @Tag("full")
   @Test
   void nodesFormClusterOverIpv6() {
     Assumptions.assumeTrue(hasIpv6Loopback(), "the IPv6 loopback address ::1 is not available");
@@ -304,7 +295,6 @@ class FormationTest {
     }
   }
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -331,7 +321,6 @@ class FormationTest {
     }
   }
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void meshNodeAndPlainPekkoNodeDoNotJoinEachOther(boolean meshNodeJoins) {
@@ -355,7 +344,6 @@ class FormationTest {
     }
   }
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void releaseThatChecksAdditionalKeyIsCompatibleWithPreviousRelease(boolean newerJoins) {

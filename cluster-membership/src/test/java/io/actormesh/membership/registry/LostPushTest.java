@@ -42,7 +42,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests registry replication between two nodes when the direct messages of one node are lost. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("extended")
+@Tag("full")
 class LostPushTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates three replicas that call a service which they all host, with and without locality. */
-@Tag("extended")
+@Tag("full")
 @OptimizingJvm
 class ReplicasTest {
   private static final BalanceSettings DEFAULTS = BalanceSettings.DEFAULTS;
@@ -120,7 +120,6 @@ class ReplicasTest {
             work -> Stream.of(Scenario.values()).map(scenario -> Arguments.of(work, scenario)));
   }
 
-  @Tag("full")
   @ParameterizedTest
   @MethodSource("cases")
   void goodputAndTailLatencyAreNoWorseThanWithoutLocality(Work work, Scenario scenario) {

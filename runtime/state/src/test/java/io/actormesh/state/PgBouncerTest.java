@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the documented PgBouncer setup against a real PgBouncer. */
-@Tag("extended")
+@Tag("full")
 class PgBouncerTest {
 
   private static final int CARTS = 10;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
  * the statements for an empty table, and an old snapshot keeps every deleted row in the index.
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
-@Tag("extended")
+@Tag("full")
 class PostgresBacklogTest {
 
   private static final int EVENTS = Integer.getInteger("backlog.events", 40_000);

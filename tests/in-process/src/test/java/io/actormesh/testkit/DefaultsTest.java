@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the protections that an application gets without configuring them. */
-@Tag("extended")
+@Tag("full")
 class DefaultsTest {
 
   record Where(ActorRef<Integer> replyTo) {}
@@ -244,7 +244,6 @@ class DefaultsTest {
         .hasMessageContainingAll("actormesh.edition", "unknown key", "Remove it");
   }
 
-  @Tag("full")
   @Test
   void overloadedActorNamesTheDeclarationsAndHarmsNoOtherService() {
     ServiceClient<Where> slow = client(0, SLOW);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @MeshTest(
     nodes = 2,
     config = "actormesh.services.greeter.health { interval = 100 ms, timeout = 2 s }")
-@Tag("extended")
+@Tag("full")
 class HealthCheckTest {
 
   private static final Map<Integer, String> FAILURES =

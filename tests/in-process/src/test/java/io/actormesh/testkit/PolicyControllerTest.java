@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @MeshTest(nodes = 3, config = "actormesh.services.greeter.deadline = 9 s")
-@Tag("extended")
+@Tag("full")
 class PolicyControllerTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -56,7 +56,6 @@ class PolicyControllerTest {
     assertThat(mesh.nodes()).allSatisfy(node -> assertThat(deadline(node)).hasSeconds(9));
   }
 
-  @Tag("full")
   @Test
   void changeBasedOnStaleRevisionIsRejected(MeshCluster mesh) throws Exception {
     long revision = change(mesh.node(0), "deadline = 4 s", PolicyChange.ANY).revision();
@@ -83,7 +82,6 @@ class PolicyControllerTest {
             });
   }
 
-  @Tag("full")
   @Test
   void dryRunAndMalformedBodyChangeNothing(MeshCluster mesh) throws Exception {
     long revision = change(mesh.node(0), "deadline = 4 s", PolicyChange.ANY).revision();
@@ -101,7 +99,6 @@ class PolicyControllerTest {
     assertThat(deadline(mesh.node(0))).hasSeconds(4);
   }
 
-  @Tag("full")
   @Test
   void dryRunIsHonoredWhenThePathHasADoubledSlash(MeshCluster mesh) throws Exception {
     change(mesh.node(0), "deadline = 4 s", PolicyChange.ANY);
@@ -117,14 +114,12 @@ class PolicyControllerTest {
     assertThat(deadline(mesh.node(0))).hasSeconds(4);
   }
 
-  @Tag("full")
   @Test
   void unsupportedMethodGetsACommaSeparatedAllowHeader(MeshCluster mesh) throws Exception {
     assertThat(send(mesh.node(0), "POST", "", "", "").headers().firstValue("Allow"))
         .hasValue("GET, PUT, PATCH, DELETE");
   }
 
-  @Tag("full")
   @Test
   void invalidPolicyIsRejectedWithReason(MeshCluster mesh) throws Exception {
     Duration before = deadline(mesh.node(0));
@@ -137,7 +132,6 @@ class PolicyControllerTest {
     assertThat(deadline(mesh.node(0))).isEqualTo(before);
   }
 
-  @Tag("full")
   @Test
   void dryRunWarnsAboutIneffectiveAndRiskySettings(MeshCluster mesh) throws Exception {
     String settings =
@@ -161,7 +155,6 @@ class PolicyControllerTest {
         .isEmpty();
   }
 
-  @Tag("full")
   @Test
   void dryRunValidatesServiceHostedOnlyOnAnotherNode(MeshCluster mesh) throws Exception {
     String host = mesh.node(2).name();
@@ -188,7 +181,6 @@ class PolicyControllerTest {
         .satisfies(problem -> assertThat(problem).startsWith(host + ": ").contains("prise"));
   }
 
-  @Tag("full")
   @Test
   void changeReturnsSameWarningsAsDryRun(MeshCluster mesh) throws Exception {
     String settings = "access.rules = [{ deny = [\"service:shop\"] }]";
@@ -198,7 +190,6 @@ class PolicyControllerTest {
         .satisfiesExactly(each -> assertThat(each).contains("has no effect"));
   }
 
-  @Tag("full")
   @Test
   void checkReportsLimitThatIsRejectingCalls(MeshCluster mesh) throws Exception {
     change(mesh.node(0), "throttle.rate = 1", PolicyChange.ANY);
@@ -218,7 +209,6 @@ class PolicyControllerTest {
     change(mesh.node(0), "", PolicyChange.ANY);
   }
 
-  @Tag("full")
   @Test
   void policiesStayConsistentAfterWriterCrash(MeshCluster mesh) throws Exception {
     change(mesh.node(1), "deadline = 4 s", PolicyChange.ANY);
@@ -261,7 +251,6 @@ class PolicyControllerTest {
         .get(20, SECONDS);
   }
 
-  @Tag("full")
   @Test
   void historyRecordsRevisionsAndAuthors(MeshCluster mesh) throws Exception {
     change(mesh.node(0), "deadline = 1 s", PolicyChange.ANY);
@@ -274,7 +263,6 @@ class PolicyControllerTest {
     assertThat(revisions.get(1).text()).contains("1 s");
   }
 
-  @Tag("full")
   @Test
   void anyNodeShowsAndChangesPoliciesOverHttp(MeshCluster mesh) throws Exception {
     change(mesh.node(0), "throttle.queue = 77", PolicyChange.ANY);
@@ -308,7 +296,6 @@ class PolicyControllerTest {
     assertThat(deadline(mesh.node(2))).hasSeconds(9);
   }
 
-  @Tag("full")
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests how long a proxied request may last, at any size. */
 @Execution(ExecutionMode.CONCURRENT)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("extended")
+@Tag("full")
 class ProxyLifetimeTest {
 
   private static final HttpClient HTTP =
@@ -96,7 +96,6 @@ class ProxyLifetimeTest {
     }
   }
 
-  @Tag("full")
   @Test
   void requestThatOutlastsTheDrainIsNotToldToRetry() {
     try (MeshCluster mesh = proxy("actormesh.drain.patience = 6 s")) {
@@ -113,7 +112,6 @@ class ProxyLifetimeTest {
     }
   }
 
-  @Tag("full")
   @Test
   void routeTimeoutsApplyAtAnySize() {
     try (MeshCluster mesh =
@@ -134,7 +132,6 @@ class ProxyLifetimeTest {
     }
   }
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"external.default", "services.app"})
   void configuredDeadlineAppliesEvenIfItEqualsTheDefault(String section) {
@@ -146,7 +143,6 @@ class ProxyLifetimeTest {
     }
   }
 
-  @Tag("full")
   @Test
   void largeRequestIsAdmittedAtTheStreamLimit() {
     try (MeshCluster mesh = proxy("actormesh.ingress.stream.max-open = 1")) {
@@ -158,7 +154,6 @@ class ProxyLifetimeTest {
     }
   }
 
-  @Tag("full")
   @Test
   @Order(1) // The longest test starts first.
   void steadyReaderReceivesTheWholeFileAlthoughWritesBlock() throws Exception {
@@ -175,7 +170,6 @@ class ProxyLifetimeTest {
     }
   }
 
-  @Tag("full")
   @Test
   void frozenEndpointIsAvoidedAlthoughItsClientsTimeOutFirst() throws IOException {
     try (ServerSocket frozen = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the filters of routes, which follow the Kubernetes Gateway API. */
-@Tag("extended")
+@Tag("full")
 class RouteFiltersTest {
 
   private static RouteFixture gateway;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests stubs and identities on a mesh. */
-@Tag("extended")
+@Tag("full")
 @MeshTest(
     nodes = 2,
     config =

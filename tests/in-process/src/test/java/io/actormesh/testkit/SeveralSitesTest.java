@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests one TLS port with a certificate for each site, and the port that redirects to it. */
-@Tag("extended")
+@Tag("full")
 class SeveralSitesTest {
 
   private static final int REDIRECT_PORT = UnusedPorts.next();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a holder leaves capacity to the others. Node 0 calls the services of node 1. */
-@Tag("extended")
+@Tag("full")
 @MeshTest(
     nodes = 2,
     config =
@@ -119,7 +119,6 @@ class SharedLimitsTest {
     assertServed(remote.withPriority(Priority.SHEDDABLE), "a");
   }
 
-  @Tag("full")
   @Test
   void hungOperationLeavesIngressPermitsOnTheSameConnection(MeshCluster mesh) throws Exception {
     int port = mesh.node(0).httpPort().orElseThrow();
@@ -136,7 +135,6 @@ class SharedLimitsTest {
     }
   }
 
-  @Tag("full")
   @Test
   void streamsOfOneServiceLeaveRoomForAnother(MeshCluster mesh) throws Exception {
     int port = mesh.node(0).httpPort().orElseThrow();
@@ -160,7 +158,6 @@ class SharedLimitsTest {
     }
   }
 
-  @Tag("full")
   @Test
   void checkAndMetricsNameAHungKey(MeshCluster mesh) throws Exception {
     ServiceClient<Command> carts = mesh.node(0).asService().client(contract("carts"));
@@ -187,7 +184,6 @@ class SharedLimitsTest {
     assertServed(carts, "cold");
   }
 
-  @Tag("full")
   @Test
   void configuredInstanceLimitQueuesTheCallsOfOperationsThatReply(MeshCluster mesh) {
     ServiceClient<Command> narrow = mesh.node(0).asService().client(contract("narrow"));
@@ -206,7 +202,6 @@ class SharedLimitsTest {
     calls.forEach(call -> assertThat(call).succeedsWithin(TIMEOUT));
   }
 
-  @Tag("full")
   @Test
   void configuredInstanceLimitRejectsTheCallsOfAHungOperation(MeshCluster mesh) {
     ServiceClient<Command> narrow = mesh.node(0).asService().client(contract("narrow"));
@@ -232,7 +227,6 @@ class SharedLimitsTest {
     assertServed(narrow, "a");
   }
 
-  @Tag("full")
   @Test
   void largeRequestsToAHungOperationHaveBoundedMemory(MeshCluster mesh) {
     ServiceClient<Command> other = mesh.node(0).asService().client(contract("other"));

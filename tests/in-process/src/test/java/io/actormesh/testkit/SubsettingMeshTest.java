@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
         actormesh.services.default.balance { subset-size = 2, slow-start.window = 0 s }
         actormesh.services.default.balance.locality.mode = off
         """)
-@Tag("extended")
+@Tag("full")
 class SubsettingMeshTest {
 
   private static final ServiceContract<Command> CLERK = ServiceContract.of("clerk", Command.class);

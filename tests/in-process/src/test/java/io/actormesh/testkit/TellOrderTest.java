@@ -45,7 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the same senders and the same actor on the mesh and on Pekko Cluster Sharding. */
-@Tag("extended")
+@Tag("full")
 @MeshTest(
     nodes = 3,
     config =
@@ -193,7 +193,6 @@ class TellOrderTest {
         .isEqualTo(IntStream.range(0, count).boxed().toList());
   }
 
-  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void burstToSlowActorArrivesInOrderBeforeALaterAsk(Target target) throws Exception {
@@ -205,7 +204,6 @@ class TellOrderTest {
     assertInOrder(log, 201);
   }
 
-  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void largeBurstArrivesInOrderFromEachNode(Target target) throws Exception {
@@ -252,7 +250,6 @@ class TellOrderTest {
     }
   }
 
-  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void messageDoesNotWaitForTheReplyToAnEarlierAsk(Target target) throws Exception {
@@ -267,7 +264,6 @@ class TellOrderTest {
     }
   }
 
-  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void burstsKeepTheirOrderWhileANodeJoinsAndTheHostLeaves(Target target) throws Exception {
@@ -322,7 +318,6 @@ class TellOrderTest {
     return from + count;
   }
 
-  @Tag("full")
   @Test
   void drainOfTheOnlyNodeDeliversItsBufferedMessages() {
     try (MeshCluster alone =
@@ -337,7 +332,6 @@ class TellOrderTest {
     assertInOrder(log + "singleton", 200);
   }
 
-  @Tag("full")
   @Test
   void drainOfTheSenderDeliversItsBufferedMessages() {
     tell(ref(Target.KEYED, 2, log), log, 0, 300, 5);
@@ -347,7 +341,6 @@ class TellOrderTest {
     assertInOrder(log, 300);
   }
 
-  @Tag("full")
   @ParameterizedTest
   @EnumSource(names = {"KEYED", "SINGLETON"})
   void bufferedMessageKeepsItsSendersIdentityAndOutlivesItsDeadline(Target target) {
@@ -372,7 +365,6 @@ class TellOrderTest {
     assertThat(received(log)).allMatch(each -> each.identity().equals("user" + each.number() % 7));
   }
 
-  @Tag("full")
   @Test
   void overflowFailsTheNewestMessageAndSparesOtherTargets() throws Exception {
     RecipientRef<Command> stuck = ref(Target.SINGLETON, 0, log);
@@ -391,7 +383,6 @@ class TellOrderTest {
     assertInOrder(log, 10_001);
   }
 
-  @Tag("full")
   @Test
   void burstToManyEntitiesArrivesOnce() {
     IntStream.range(0, 5000)
@@ -401,7 +392,6 @@ class TellOrderTest {
     assertThat(received(log)).extracting(Received::number).doesNotHaveDuplicates();
   }
 
-  @Tag("full")
   @Test
   void burstToStatelessServiceArrivesOnceAndIsBalanced() {
     tell(mesh.node(0).asService().client(STATELESS).ref(), log, 0, 5000, 1);

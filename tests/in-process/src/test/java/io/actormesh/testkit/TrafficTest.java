@@ -63,7 +63,7 @@ import org.junit.jupiter.api.Test;
           ]
         }
         """)
-@Tag("extended")
+@Tag("full")
 class TrafficTest {
 
   sealed interface Prices {}
@@ -151,7 +151,6 @@ class TrafficTest {
     assertThatIllegalArgumentException().isThrownBy(() -> mesh.node(0).weight("prices", 1));
   }
 
-  @Tag("full")
   @Test
   void ingressHeaderControlsRoutingAtLaterHop(MeshCluster mesh) throws Exception {
     for (int i = 0; i < 10; i++) {
@@ -183,7 +182,6 @@ class TrafficTest {
     assertThat(after.values().stream().filter("canary"::equals)).hasSizeBetween(85, 155);
   }
 
-  @Tag("full")
   @Test
   void sessionSticksToInstanceUntilItDrains(MeshCluster mesh) throws Exception {
     change(mesh.node(0), "routes = []");
@@ -241,7 +239,6 @@ class TrafficTest {
     return post(mesh, "/prices/price", "tea", header);
   }
 
-  @Tag("full")
   @Test
   void faultsAreInjectedByHeaderOrPolicy(MeshCluster mesh) throws Exception {
     assertThat(buy(mesh, "tea", "Mesh-Fault", "stock=refuse, prices/price=refuse"))
@@ -287,7 +284,6 @@ class TrafficTest {
         .withMessageContaining("non-idempotent operations twice: price");
   }
 
-  @Tag("full")
   @Test
   void nodeCanUseQuotaThatOtherNodesLeaveUnused(MeshCluster mesh) throws Exception {
     change(mesh.node(0), "routes = [], throttle.quota = [{ name = all, rate = 60, burst = 1 }]");
@@ -329,7 +325,6 @@ class TrafficTest {
     assertThat(adminGet(mesh, "/mesh/v1/services/prices")).contains("throttle.limits.ingress");
   }
 
-  @Tag("full")
   @Test
   void serviceSideLimitAppliesToAllCallers(MeshCluster mesh) throws Exception {
     String limit = "{ name = served, at = service, when { group = \"rack:r1\" }, rate = 1 }";
@@ -416,7 +411,6 @@ class TrafficTest {
             });
   }
 
-  @Tag("full")
   @Test
   void explainRequestReportsRouteWithoutSendingCall(MeshCluster mesh) throws Exception {
     String canary = mesh.node(2).name() + "/0";

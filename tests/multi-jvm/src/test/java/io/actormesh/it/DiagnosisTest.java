@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that {@code meshctl check} detects problems and that policies are parsed as intended. */
-@Tag("extended")
+@Tag("full")
 class DiagnosisTest {
 
   private static final ServiceContract<Command> FLAKY = ServiceContract.of("flaky", Command.class);
@@ -107,7 +107,6 @@ class DiagnosisTest {
     }
   }
 
-  @Tag("full")
   @Test
   void detectsActiveFaultInjection() throws Exception {
     try (MeshCluster mesh = mesh("actormesh.services.flaky.faults = [{ delay = 1 s }]")) {
@@ -132,7 +131,6 @@ class DiagnosisTest {
     }
   }
 
-  @Tag("full")
   @Test
   void detectsUnmappedLinkPortWithoutCalls() throws Exception {
     Map<String, String> unmapped = Map.of("MESH_LINK_PORT", String.valueOf(UnusedPorts.next()));
@@ -181,7 +179,6 @@ class DiagnosisTest {
         .statusCode();
   }
 
-  @Tag("full")
   @Test
   void rejectsDuplicateJsonKeyAndOversizedPolicy() throws Exception {
     try (MeshCluster mesh = mesh("")) {
@@ -196,7 +193,6 @@ class DiagnosisTest {
     }
   }
 
-  @Tag("full")
   @Test
   void quotaBurstDefaultsToRate() throws Exception {
     try (MeshCluster mesh =

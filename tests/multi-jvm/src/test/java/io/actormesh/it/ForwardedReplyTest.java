@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
     config =
         "pekko.actor.serialization-bindings { "
             + "\"io.actormesh.it.ForwardedReplyTest$Wire\" = jackson-cbor }")
-@Tag("extended")
+@Tag("full")
 class ForwardedReplyTest {
 
   /** A marker for messages that are sent over Artery. */

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests services whose behaviors have their own supervisor strategies. */
-@Tag("extended")
+@Tag("full")
 class SupervisionTest {
 
   private static final HostFixture MESH = new HostFixture();

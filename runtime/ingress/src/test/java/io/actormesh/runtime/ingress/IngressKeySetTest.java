@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("extended")
+@Tag("full")
 class IngressKeySetTest {
 
   private static IngressFixture ingress(String jwks, String extraConfig) throws Exception {
@@ -67,7 +67,6 @@ class IngressKeySetTest {
     }
   }
 
-  @Tag("full")
   @Test
   void cooldownLimitsFetchesCausedByUnknownKeys() throws Exception {
     try (TokenIssuer issuer = new TokenIssuer();
@@ -105,7 +104,6 @@ class IngressKeySetTest {
     }
   }
 
-  @Tag("full")
   @Test
   void ingressStartsWithoutKeysWarnsAndRecovers() throws Exception {
     try (TokenIssuer issuer = new TokenIssuer()) {
@@ -197,7 +195,6 @@ class IngressKeySetTest {
     }
   }
 
-  @Tag("full")
   @Test
   void reloadsKeySetFromFile(@TempDir Path folder) throws Exception {
     Path file = folder.resolve("keys.json");

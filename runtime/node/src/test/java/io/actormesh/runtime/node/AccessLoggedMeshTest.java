@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests the access log of an ingress that authenticates requests and forwards them to a service on
  * another node.
  */
-@Tag("extended")
+@Tag("full")
 class AccessLoggedMeshTest {
 
   private static final HttpClient CLIENT =

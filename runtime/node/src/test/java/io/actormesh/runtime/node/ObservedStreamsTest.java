@@ -51,7 +51,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests the access log entries and spans of streams that pass through an ingress to a service on
  * another node.
  */
-@Tag("extended")
+@Tag("full")
 class ObservedStreamsTest {
 
   private static final RecordedSpans SPANS = new RecordedSpans();

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  * Runs an application that is configured only with Pekko settings, and that uses Cluster Sharding
  * and Distributed Data next to a keyed and a singleton service.
  */
-@Tag("extended")
+@Tag("full")
 class PekkoApplicationTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -92,7 +92,6 @@ class PekkoApplicationTest {
     }
   }
 
-  @Tag("full")
   @Test
   void applicationsReplicatorHasItsRoleAndOnlyItsData() throws Exception {
     ActorRef first = DistributedData.get(NODES.get(0).system()).replicator();
@@ -141,7 +140,6 @@ class PekkoApplicationTest {
     }
   }
 
-  @Tag("full")
   @Test
   void joinFailureNamesTheSystemNameIfSeedHasAnotherName() {
     MeshNodeBuilder other =

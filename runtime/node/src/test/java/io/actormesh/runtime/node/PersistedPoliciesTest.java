@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that runtime policies survive a full restart of the mesh. */
-@Tag("extended")
+@Tag("full")
 class PersistedPoliciesTest {
 
   private static final String FILE = "greeter.policy.json";

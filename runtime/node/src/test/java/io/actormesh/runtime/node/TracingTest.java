@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
  * Tests tracing with an application-provided OpenTelemetry, across an ingress node and two service
  * nodes.
  */
-@Tag("extended")
+@Tag("full")
 class TracingTest {
 
   private static final RecordedSpans SPANS = new RecordedSpans();
@@ -133,7 +133,6 @@ class TracingTest {
         .hasValue("00-" + traceId + "-" + request.getSpanId() + "-01");
   }
 
-  @Tag("full")
   @Test
   void unsampledTraceHasNoSpans() throws Exception {
     HttpResponse<String> response = post("/greet/Ann", "00");
@@ -164,7 +163,6 @@ class TracingTest {
         .isEqualTo(span("greeter/greet").getSpanId());
   }
 
-  @Tag("full")
   @Test
   void applicationErrorFailsAllButIngressSpan() throws Exception {
     assertThat(post("/errand/refuse", "01").statusCode()).isEqualTo(422);
@@ -185,7 +183,6 @@ class TracingTest {
     assertThat(span("POST /errand/trip").getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);
   }
 
-  @Tag("full")
   @Test
   void deadlineEndsCallerAndServerSpans() throws Exception {
     assertThat(post("/errand/ponder", "01", "Mesh-Deadline", "1s").statusCode()).isEqualTo(520);
@@ -202,7 +199,6 @@ class TracingTest {
         .isEqualTo(span("errand/note").getSpanId());
   }
 
-  @Tag("full")
   @Test
   void rejectedAttemptAndRetryShareCallSpan() throws Exception {
     // Each caller may have only one call in flight per instance, so two callers are needed: one to

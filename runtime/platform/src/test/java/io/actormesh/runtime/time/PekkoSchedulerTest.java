@@ -8,7 +8,7 @@ import org.apache.pekko.event.LoggingAdapter;
 import org.junit.jupiter.api.Tag;
 
 /** Checks that the contract describes the default scheduler of Pekko. */
-@Tag("extended")
+@Tag("full")
 class PekkoSchedulerTest extends SchedulerContract {
 
   @Override

@@ -25,7 +25,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-@Tag("extended")
+@Tag("full")
 class DatabaseTest {
 
   private static final String SHARED = "--actormesh.state.url=spring.datasource";
@@ -75,7 +75,6 @@ class DatabaseTest {
     }
   }
 
-  @Tag("full")
   @Test
   void springsEmbeddedDatabaseIsReplacedAndAnH2FileWithoutTheOptionIsRejected() {
     try (var context = Applications.of(Services.class, Jdbc.class).run(SHARED)) {
@@ -97,7 +96,6 @@ class DatabaseTest {
         .hasMessageContainingAll("actormesh.state.url", "spring.datasource.url");
   }
 
-  @Tag("full")
   @Test
   void existingApplicationKeepsItsEmbeddedStoreAndIsToldAboutTheMismatch() {
     try (var context =

@@ -64,7 +64,7 @@ import org.springframework.web.server.WebHandler;
 import org.springframework.web.server.adapter.WebHttpHandlerBuilder;
 import reactor.core.publisher.Mono;
 
-@Tag("extended")
+@Tag("full")
 class LifecycleTest {
 
   private static final ServiceContract<Lookup> CACHE = ServiceContract.of("cache", Lookup.class);
@@ -175,7 +175,6 @@ class LifecycleTest {
     }
   }
 
-  @Tag("full")
   @Test
   void nodeIsReadyOnlyWhileTheApplicationIsButAlwaysServesItsBeans() {
     try (var context =
@@ -200,7 +199,6 @@ class LifecycleTest {
             "constructor 503 1", "runner 503 2", "ready true", "closed 503 3", "destroy 4");
   }
 
-  @Tag("full")
   @Test
   void peerDoesNotCallAnApplicationThatFailsToStart() {
     try (MeshCluster mesh =
@@ -253,7 +251,6 @@ class LifecycleTest {
     assertThat(connections.isRunning()).isFalse();
   }
 
-  @Tag("full")
   @Test
   void drainOfTheNodeStopsItsCallersFirstAndEndsTheApplication() {
     try (var context =
@@ -339,7 +336,6 @@ class LifecycleTest {
     }
   }
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"netty", "jetty"})
   void webServerAnswersEveryStartedRequestBeforeItStops(String name) {
@@ -393,7 +389,6 @@ class LifecycleTest {
     assertThat(events).containsExactly("in flight 0");
   }
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void shardCoordinatorIsQuietUnlessItsLevelIsSet(boolean levelSet) {
@@ -420,7 +415,6 @@ class LifecycleTest {
     }
   }
 
-  @Tag("full")
   @Test
   void removalOfTheNodeEndsTheApplication() {
     try (var context = Applications.of().run()) {
@@ -431,7 +425,6 @@ class LifecycleTest {
     }
   }
 
-  @Tag("full")
   @Test
   void nodeIsReadyWithoutSpringApplicationAndSurvivesAPause() {
     try (var context = new AnnotationConfigApplicationContext()) {

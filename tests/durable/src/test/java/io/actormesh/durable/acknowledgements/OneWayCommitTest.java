@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a one-way message to a durable entity is acknowledged only after its commit. */
-@Tag("extended")
+@Tag("full")
 class OneWayCommitTest {
   private static final int HOST = 0;
   private static final int GATEWAY = 1;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a consumer whose database is down at startup and when it acknowledges an event. */
-@Tag("extended")
+@Tag("full")
 class ConsumerOutageTest {
 
   @Test

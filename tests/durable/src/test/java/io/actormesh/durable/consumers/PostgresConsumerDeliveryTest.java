@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * Runs {@link ConsumerDeliveryContract} on PostgreSQL, and adds the tests of deliveries whose logic
  * is the same on all databases.
  */
-@Tag("extended")
+@Tag("full")
 class PostgresConsumerDeliveryTest extends ConsumerDeliveryContract {
 
   private @Nullable PostgresDatabase database;
@@ -48,7 +48,6 @@ class PostgresConsumerDeliveryTest extends ConsumerDeliveryContract {
     }
   }
 
-  @Tag("full")
   @Test
   void handlerOfASubtypeReceivesOnlyItsEvents() {
     get(Blog.write(mesh, "mixed", "first", "+1", "third"));
@@ -58,7 +57,6 @@ class PostgresConsumerDeliveryTest extends ConsumerDeliveryContract {
     assertThat(allEntries).filteredOn(event -> event.key().equals("mixed")).hasSize(3);
   }
 
-  @Tag("full")
   @Test
   @SuppressWarnings("NullAway")
   void everyKindOfHandlerFailureParksTheKeyUntilItIsSkipped() {
@@ -88,7 +86,6 @@ class PostgresConsumerDeliveryTest extends ConsumerDeliveryContract {
     kinds.forEach(kind -> awaitTexts(kind, "next"));
   }
 
-  @Tag("full")
   @Test
   void blockedHandlerIsNotCalledAgainForItsKey() {
     CountDownLatch release = new CountDownLatch(1);
@@ -130,7 +127,6 @@ class PostgresConsumerDeliveryTest extends ConsumerDeliveryContract {
     awaitTexts("unreadable", "corrupt", "next");
   }
 
-  @Tag("full")
   @Test
   void callsFromCallbacksHaveTheSourcesIdentityLowPriorityAndOneTrace() {
     Queue<String> threads = new ConcurrentLinkedQueue<>();
@@ -154,7 +150,6 @@ class PostgresConsumerDeliveryTest extends ConsumerDeliveryContract {
     assertThat(cause(note(mesh))).isInstanceOf(MeshFailure.class);
   }
 
-  @Tag("full")
   @Test
   void parkedKeysAndPendingEventsFollowTheirPartitions() {
     reader.failOn("held");

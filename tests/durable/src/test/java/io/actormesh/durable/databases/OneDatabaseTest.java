@@ -45,7 +45,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests that the hosts of a service use only one database. */
-@Tag("extended")
+@Tag("full")
 @Execution(ExecutionMode.CONCURRENT)
 class OneDatabaseTest {
 
@@ -183,7 +183,6 @@ class OneDatabaseTest {
     first.appendToAll(2);
   }
 
-  @Tag("full")
   @Test
   void onMariaDbNodesOfACopyAndOfAReadOnlyServerFailWithoutHavingJoined() throws Exception {
     MariaDbServer server = MariaDbServer.start();
@@ -224,7 +223,6 @@ class OneDatabaseTest {
     return copy;
   }
 
-  @Tag("full")
   @Test
   void nodesOfACopyAndOfAnEmptyDatabaseDoNotJoinAndBlockNoHealthyNode() throws Exception {
     PostgresDatabase production = own(PostgresDatabase.create());
@@ -262,7 +260,6 @@ class OneDatabaseTest {
     assertThat(empty.count("pg_tables where schemaname = 'public'")).isZero();
   }
 
-  @Tag("full")
   @Test
   void nodeWaitsForItsDatabaseAndNeedsNoDdlRightsOrNewTables() throws Exception {
     PostgresDatabase database = own(PostgresDatabase.create());
@@ -294,7 +291,6 @@ class OneDatabaseTest {
     second.awaitAdmin("/health/ready", 200, "ready");
   }
 
-  @Tag("full")
   @Test
   void hostsWaitForTheEndOfAnOutageAndAWrongSecondOneStaysUnready() throws Exception {
     PostgresDatabase production = own(PostgresDatabase.create());
@@ -321,7 +317,6 @@ class OneDatabaseTest {
     assertThat(other.count("pg_tables where schemaname = 'public'")).isZero();
   }
 
-  @Tag("full")
   @Test
   void nodeWithAnEmptyDatabaseIsRejectedAfterTheOnlyHostHasCrashed() throws Exception {
     PostgresDatabase production = own(PostgresDatabase.create());
@@ -345,7 +340,6 @@ class OneDatabaseTest {
     assertThat(empty.count("pg_tables where schemaname = 'public'")).isZero();
   }
 
-  @Tag("full")
   @Test
   void meshWithoutAHostAcceptsABackupAndNeedsASettingForAnEmptyDatabase(@TempDir Path directory)
       throws Exception {
@@ -388,7 +382,6 @@ class OneDatabaseTest {
     await().atMost(60, SECONDS).until(() -> cluster.state().members().size() == 1);
   }
 
-  @Tag("full")
   @Test
   void nodeWhoseDatabaseIsReplacedStopsUsingItAndResumesWhenItReturns() throws Exception {
     PostgresDatabase production = own(PostgresDatabase.create());
@@ -410,7 +403,6 @@ class OneDatabaseTest {
     node.appendToAll(2);
   }
 
-  @Tag("full")
   @Test
   void runningNodeThatFindsAnotherDatabaseLeavesItsKeysToTheOthers() throws Exception {
     PostgresDatabase production = own(PostgresDatabase.create());
@@ -429,7 +421,6 @@ class OneDatabaseTest {
     assertThat(production.count("pg_tables where schemaname = 'staging'")).isZero();
   }
 
-  @Tag("full")
   @Test
   void developmentNodesWithSeparateH2DatabasesStartWithAWarning() throws Exception {
     Node first = start("first", "jdbc:h2:mem:first-" + mesh, "");

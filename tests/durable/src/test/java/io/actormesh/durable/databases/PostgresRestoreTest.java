@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Restores a backup that is older than the first view, and than the events XYZ. */
-@Tag("extended")
+@Tag("full")
 class PostgresRestoreTest {
 
   record Log(String text) {}
@@ -78,7 +78,6 @@ class PostgresRestoreTest {
     }
   }
 
-  @Tag("full")
   @Test
   void viewThatSurvivesARestoreIsReportedAndRepaired() throws Exception {
     server.runScript("pg_restore --clean --if-exists --dbname=shop shop.dump");
@@ -107,7 +106,6 @@ class PostgresRestoreTest {
     }
   }
 
-  @Tag("full")
   @Test
   void snapshotReplacesARowThatIsAhead() throws Exception {
     View<Log> view =

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("extended")
+@Tag("full")
 class MariaDbContractTest extends DatabaseContract {
 
   private @Nullable MariaDbServer server;

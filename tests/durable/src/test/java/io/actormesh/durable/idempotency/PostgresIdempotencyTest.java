@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs {@link IdempotencyContract} on PostgreSQL, and adds the tests of idempotency keys whose
  * logic is the same on all databases.
  */
-@Tag("extended")
+@Tag("full")
 class PostgresIdempotencyTest extends IdempotencyContract {
 
   private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -66,7 +66,6 @@ class PostgresIdempotencyTest extends IdempotencyContract {
     }
   }
 
-  @Tag("full")
   @Test
   void callThatTimesOutDuringItsWriteIsAnsweredByItsRepeat() throws SQLException {
     get(add(keyed("start"), id, 0, Style.PLAIN));
@@ -95,7 +94,6 @@ class PostgresIdempotencyTest extends IdempotencyContract {
     Sql.execute(url, "update " + keys().replace(" where ", " set status = 1 where "));
   }
 
-  @Tag("full")
   @ParameterizedTest
   @EnumSource(
       names = {
@@ -118,7 +116,6 @@ class PostgresIdempotencyTest extends IdempotencyContract {
     assertThat(Purse.runs(id)).hasValue(2);
   }
 
-  @Tag("full")
   @Test
   void localRemoteAndHttpCallsShareTheirKeys() {
     Set<String> tags = new LinkedHashSet<>(List.of("a", "b"));
@@ -177,7 +174,6 @@ class PostgresIdempotencyTest extends IdempotencyContract {
     assertThat(replies).containsExactly(5L, 10L, 5L);
   }
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"\"\"", "actormesh:call:1", "a,b", "long"})
   void invalidHeaderIsRejected(String header) {
@@ -189,7 +185,6 @@ class PostgresIdempotencyTest extends IdempotencyContract {
     assertThat(Purse.runs(id)).hasValue(0);
   }
 
-  @Tag("full")
   @Test
   void keyForAnOrdinaryOperationIsRejected() {
     HttpResponse<String> response = post("open", "{\"id\":\"" + id + "\"}", "k");
@@ -214,7 +209,6 @@ class PostgresIdempotencyTest extends IdempotencyContract {
         .doesNotContain("Idempotency-Key", "\"409\"", "\"410\"", "\"422\"");
   }
 
-  @Tag("full")
   @Test
   void callThatFailsBeforePersistingCanBeRepeated() {
     assertThat(failure(add(keyed("k"), id, 5, Style.THROW_ONCE)).code())
@@ -232,7 +226,6 @@ class PostgresIdempotencyTest extends IdempotencyContract {
     assertThat(get(add(keyed("k"), id, 5, Style.RESTART_LATER_ONCE))).isEqualTo(5);
   }
 
-  @Tag("full")
   @Test
   void callThatOutlivesTheFailureOfAnotherCommandIsNotRunAgain() {
     CompletionStage<Long> first = add(keyed("k"), id, 5, Style.PERSIST_LATER);
@@ -261,7 +254,6 @@ class PostgresIdempotencyTest extends IdempotencyContract {
         .isOne();
   }
 
-  @Tag("full")
   @Test
   void storedErrorIsNeverReportedAsACallThatTookEffect() throws SQLException {
     get(delivery().<Done>ask(replyTo -> new Purse.Tip(id, replyTo)));
@@ -271,7 +263,6 @@ class PostgresIdempotencyTest extends IdempotencyContract {
         .isEqualTo(FailureCode.REJECTED);
   }
 
-  @Tag("full")
   @ParameterizedTest
   @EnumSource(names = {"REPLY_LATER", "PERSIST_LATER"})
   void repeatWaitsForTheFirstCall(Style style) {
@@ -285,7 +276,6 @@ class PostgresIdempotencyTest extends IdempotencyContract {
     assertThat(List.of(get(first), get(repeat), balance())).containsOnly(5L);
   }
 
-  @Tag("full")
   @Test
   void canceledCallKeepsItsKey() {
     CompletableFuture<Long> first =
@@ -319,7 +309,6 @@ class PostgresIdempotencyTest extends IdempotencyContract {
     assertThat(balance()).isEqualTo(6);
   }
 
-  @Tag("full")
   @Test
   void writeOfAnotherCommandIsNotReportedAsTheEffectOfAnUnansweredCall() throws SQLException {
     CompletionStage<Long> first = add(keyed("k"), id, 5, Style.PERSIST_LATER);
@@ -339,7 +328,6 @@ class PostgresIdempotencyTest extends IdempotencyContract {
     assertThat(get(add(keyed("k"), id, 5, Style.PERSIST_LATER))).isEqualTo(6);
   }
 
-  @Tag("full")
   @Test
   void meshRetriesAfterALostConnection() {
     CompletionStage<Long> call = add(remote(), id, 5, Style.REPLY_LATER);
@@ -360,7 +348,6 @@ class PostgresIdempotencyTest extends IdempotencyContract {
     assertThat(get(add(remote(), id, 5, Style.PLAIN))).isEqualTo(10);
   }
 
-  @Tag("full")
   @Test
   void redeliveryRepeatsNoCallEvenIfTheOrderOfEntitiesChanges() {
     ServiceClient<Purse.Command> first = delivery();
@@ -389,7 +376,6 @@ class PostgresIdempotencyTest extends IdempotencyContract {
     assertThat(balance()).isEqualTo(6);
   }
 
-  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void failureOfACallWithEventsNeverBecomesASuccess(Purse.Fault fault) {

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a reminder sender whose wall clock jumps, on H2 and PostgreSQL. */
 @MeshTest(nodes = 1, config = "actormesh.services.lease.deadline = 30 s")
-@Tag("extended")
+@Tag("full")
 class ReminderClockTest {
 
   private static final long HOUR = Duration.ofHours(1).toMillis();
@@ -225,7 +225,6 @@ class ReminderClockTest {
         });
   }
 
-  @Tag("full")
   @ParameterizedTest
   @ValueSource(strings = {"h2", "postgresql"})
   void onlyTimesStoredByAClockThatWasAheadAreCorrected(String database, MeshCluster mesh)

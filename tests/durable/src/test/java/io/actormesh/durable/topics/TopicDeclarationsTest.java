@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
           unhosted.deadline = 500 ms
         }
         """)
-@Tag("extended")
+@Tag("full")
 class TopicDeclarationsTest {
 
   interface Old {
@@ -115,7 +115,6 @@ class TopicDeclarationsTest {
     awaitFinding(mesh, "subscription mail-from-unhosted", "hosts the topic 'unhosted'");
   }
 
-  @Tag("full")
   @Test
   void serviceIsNotATopic(MeshCluster mesh) throws Exception {
     assertThat(failure(mesh.publisher(Topic.of("stranger", Note.class)).publish(new Note("a"))))
@@ -137,7 +136,6 @@ class TopicDeclarationsTest {
     awaitFinding(mesh, "subscription stranger-from-parcels", "[parcel]");
   }
 
-  @Tag("full")
   @Test
   void conflictingRetentionsAreReported(MeshCluster mesh) {
     awaitFinding(mesh, "different retentions", "PT24H", "PT48H");
@@ -160,7 +158,6 @@ class TopicDeclarationsTest {
                 .contains("p1", "Deploy a version of mail", "p3", "grams"));
   }
 
-  @Tag("full")
   @Test
   void accessRulesApplyToPublishersAndSubscribers(MeshCluster mesh) throws Exception {
     mesh.publisher(NEWS).publish(new Note("allowed")).get(30, SECONDS);
@@ -215,7 +212,6 @@ class TopicDeclarationsTest {
     assertThat(failure(publisher.publish("", new Note("a")))).hasMessageContaining("orderingKey");
   }
 
-  @Tag("full")
   @Test
   void topicsAndRelaysAreListedAsServicesButHaveNoHttpRoutes(MeshCluster mesh) throws Exception {
     var openApi =
@@ -229,7 +225,6 @@ class TopicDeclarationsTest {
         .contains("\"news\"", "\"mail-from-news\"");
   }
 
-  @Tag("full")
   @Test
   void invalidDeclarationsAreReportedTogether() {
     MeshNodeBuilder builder =

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs an order process on two nodes under the test clock, from Java and over HTTP. */
-@Tag("extended")
+@Tag("full")
 class WorkflowTest {
 
   private static final OrderProcess PROCESS = new OrderProcess();
